@@ -21,6 +21,7 @@ import {
   serverButton,
   settled,
 } from '../support/app.ts'
+import { presentLesson, returnButton } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 /** Opens a paused cluster with a leader, crashes S1, and returns what the page then shows. */
@@ -372,4 +373,12 @@ test('the toast about saved work leaves a phone’s header free, and the work is
   await page.setViewportSize({ width: 1366, height: 650 })
   await click(page.getByRole('button', { name: /^Scenarios/ }))
   await expect(page.getByRole('region', { name: 'Your earlier work' })).toBeInViewport({ ratio: 1 })
+})
+
+test('a run that is improvised on a slide is under Scenarios afterward', async ({ page }) => {
+  await presentLesson(page, 'two-leaders', 2)
+  await crashServers(page, 3)
+  await click(returnButton(page))
+  await openApp(page)
+  expect(await readSavedNames(page)).toEqual([expect.stringMatching(/^Two leaders.* · ./)])
 })

@@ -8,6 +8,7 @@
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { offerBackup } from '#services/backup/offer-backup.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '#services/persistence/database.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
 import {
@@ -18,12 +19,12 @@ import {
 } from '#services/persistence/open-scenario.ts'
 import { loadSavedTitle } from '#services/persistence/saved-title.ts'
 import {
-  isSavedScenarioOutdated,
+  catchUpScenario,
   type SavedScenario,
   scenarioRepository,
   serializeScenarioCompact,
 } from '#services/persistence/scenario-repository.ts'
-import { LAST_SCENARIO_STORAGE_KEY } from '#services/persistence/startup.ts'
+import { lastScenario } from '#services/persistence/startup.ts'
 import {
   loadScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
@@ -33,9 +34,10 @@ import {
   type BrowserNavigation,
   currentBrowserNavigation,
   currentUrlFragment,
+  onNavigation,
 } from '#services/routing/navigation.ts'
 import { keepOverlaysInHistory } from '#services/routing/overlay-history.ts'
-import { getScenarioLink, parseRoute, type ScenarioLink } from '#services/routing/routes.ts'
+import { getScenarioLink, parseRoute, type Route, type ScenarioLink } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
 import {
   openLinkedComparison,
@@ -43,7 +45,6 @@ import {
   restoreLinkIntroduction,
 } from '#services/sharing/open-link.ts'
 import { showAnswersOnOpening } from '#services/sharing/saved-answers.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { isPresenting, setToast, showToast, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { restoreFeatureView } from '#ui/components/extensions/registry.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
@@ -56,6 +57,7 @@ export async function openInitialScenario(
   run: Run,
   { route, scenarioId, signal }: BrowserNavigation,
 ): Promise<void> {
+  offerBackupOnLeavingPages(route)
   keepOverlaysInHistory({
     closeComparison: () => leaveComparison(run),
     reopenComparison: restoreFeatureView,
@@ -73,6 +75,15 @@ export async function openInitialScenario(
     if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())
   }
+}
+
+/** An audience is not to see the offer, and someone who opens the lesson editor has only begun. */
+function offerBackupOnLeavingPages({ kind: firstKind }: Route): void {
+  let lastKind = firstKind
+  onNavigation(({ route: { kind } }) => {
+    if (kind !== lastKind && kind !== 'lessonEditor' && !isPresenting()) void trackWork(offerBackup())
+    lastKind = kind
+  })
 }
 
 /** Opens the scenario that belongs to the new URL after Back, Forward or a link pasted into the address bar. */
@@ -124,16 +135,16 @@ const reopen = (run: Run, saved: SavedScenario): boolean =>
 
 /**
  * Resolves to the repository's copy of a scenario, or to `null` if it has none that is newer than this tab's copy.
- * The tab's copy can be stale after a browser crash or an edit in another tab. If it is unedited, it is used as it is.
+ * The tab's copy can be stale after a browser crash or an edit in another tab. If the user has added nothing to it, it is used as it is.
  */
 function findNewerStoredCopy(
   id: string,
   sessionCopy: SessionStorageScenario | null,
 ): Promise<SavedScenario | null> {
-  const lookup = sessionCopy?.edited === false ? Promise.resolve(null) : scenarioRepository.find(id)
-  return lookup.then((stored) =>
-    sessionCopy === null || isSavedScenarioOutdated(sessionCopy, stored) ? stored : null,
-  )
+  if (sessionCopy?.edited === false && !sessionCopy.introduction) return Promise.resolve(null)
+  return scenarioRepository
+    .find(id)
+    .then((stored) => (sessionCopy && stored ? catchUpScenario(sessionCopy, stored) : stored))
 }
 
 /**
@@ -198,8 +209,7 @@ function resumeOrOffer(
  * That is done only on the home page, and only if an earlier visit left a scenario that the user expects to see there.
  */
 function warnIfSavedWorkIsLate(lookup: Promise<unknown>): void {
-  const expectsSavedWork =
-    currentUrlFragment() === '' && safeLocalStorage.get(LAST_SCENARIO_STORAGE_KEY) !== null
+  const expectsSavedWork = currentUrlFragment() === '' && lastScenario.getText() !== null
   if (!expectsSavedWork) return
   void withTimeout(lookup, STORAGE_TIMEOUT_MS, () => {
     if (!uiStore.getState().toast) showToast(NOT_LOADED_MESSAGE)
@@ -222,7 +232,7 @@ async function offerSaved(run: Run, saved: SavedScenario): Promise<void> {
 /** Reopens a saved scenario at its latest position. If it started from `link`, offers the original in a toast. */
 function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void {
   const { toast } = uiStore.getState()
-  const lastPosition = readLastPosition()
+  const lastPosition = lastScenario.get()
   const hasNewerPosition = lastPosition?.id === saved.id && lastPosition.savedAt > saved.savedAt
   // The position is stored separately. If it is corrupt, the scenario itself can still be opened.
   const isOpen =
@@ -236,16 +246,4 @@ function resume(run: Run, saved: SavedScenario, link: ScenarioLink | null): void
       run: () => void openScenarioLink(run, link),
     })
   }
-}
-
-/**
- * Returns the playback position saved when the page last closed, or `null`. Uses localStorage, because only
- * synchronous writes finish during unload.
- */
-function readLastPosition() {
-  return safeLocalStorage.getJson(LAST_SCENARIO_STORAGE_KEY) as {
-    readonly id: unknown
-    readonly savedAt: number
-    readonly view: SavedScenario['view']
-  } | null
 }

@@ -24,23 +24,12 @@ import {
 import { type SavedScenario, scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { setReplayMismatchWarning } from '#services/sharing/open-link.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { openInitialScenarioWithAutosave } from './session.ts'
 
 let run = new Run()
 let port: InProcessSimulationWorker
 
-/** Creates an empty in-memory stand-in for Web Storage. */
-function createFakeStorage() {
-  const items = new Map<string, string>()
-  return {
-    items,
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: (key: string, value: string) => void items.set(key, value),
-    removeItem: (key: string) => void items.delete(key),
-  }
-}
 const fakeHistory = {
   state: null as unknown,
   address: '',
@@ -93,8 +82,8 @@ async function seekToMs(ms: number): Promise<void> {
 }
 
 beforeEach(async () => {
-  vi.stubGlobal('localStorage', createFakeStorage())
-  vi.stubGlobal('sessionStorage', createFakeStorage())
+  localStorage.clear()
+  sessionStorage.clear()
   for (const { id } of (await scenarioRepository.all()).records) await scenarioRepository.remove(id)
   setToast(null)
   await loadPage('new')
@@ -239,7 +228,7 @@ test('scenarios in the retired localStorage format are kept, and listed for down
     { id: 'whitewater.current', entry: '{"id":"a","file":"{}"}' },
     { id: 'whitewater.shelf', entry: '[{"id":' },
   ]
-  for (const { id, entry } of retired) safeLocalStorage.set(id, entry)
+  for (const { id, entry } of retired) localStorage.setItem(id, entry)
   await loadPage('new')
   expect(await listSavedScenariosExceptOpen(run)).toMatchObject({ records: [], unreadable: retired })
 })
@@ -289,7 +278,7 @@ test.for([
     await port.respondToAll()
     const { id, savedAt, view } = (await readSaved()) ?? expect.unreachable()
     const position = { id, savedAt: savedAt + delayMs, view: { ...view, at: millis(700), skip: null } }
-    safeLocalStorage.set('whitewater.open', JSON.stringify(position))
+    localStorage.setItem('whitewater.open', JSON.stringify(position))
     await loadPage('new')
     expect(run.player.now).toBe(millis(ms))
   },

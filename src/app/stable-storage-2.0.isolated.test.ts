@@ -4,6 +4,9 @@
 import { assert, beforeAll, expect, test } from 'vitest'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { getContinueUrlFragment } from '#features/course/read-steps.ts'
+import { listReceivedLessons } from '#features/course/received-lessons.ts'
+import { loadLessonAnswers } from '#features/course/saved-answers.ts'
+import { practiceAnswers, practiceSession } from '#features/course/stored-values.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import { gradeFile } from '#features/homework/data/grading.ts'
 import { listSetAsideDrafts, loadDraft } from '#features/homework/state/drafts.ts'
@@ -12,16 +15,24 @@ import { loadReadingProgress, loadSubmission } from '#features/homework/state/st
 import { findSavedWork, isWorkSaved, loadCurrentStudent } from '#features/homework/state/students.ts'
 import { readBackup } from '#services/backup/backup-file.ts'
 import { addLocalEntries } from '#services/backup/local-entries.ts'
-import { isLessonInFile } from '#services/lessons/filed-lessons.ts'
 import { embedStoredImages, takeImages } from '#services/lessons/images.ts'
 import { applyTextPatch, lessonRepository } from '#services/lessons/lesson-repository.ts'
 import { loadLinkedLesson } from '#services/lessons/load-lesson.ts'
+import { isInFile } from '#services/persistence/filed-work.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
 import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
+import { lastScenario } from '#services/persistence/startup.ts'
+import { courseProgress } from '#services/persistence/stored-values.ts'
+import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { isPresentLink } from '#services/routing/present-links.ts'
 import { getScenarioLink, parseRoute } from '#services/routing/routes.ts'
 import { loadLinkedScenario } from '#services/sharing/library-links.ts'
+import { pageAddresses } from '#services/sharing/stored-values.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
+import { listEarlierPrograms, loadProgram, loadProgramStage } from '#tools/build-raft/state/saved-programs.ts'
+import { parseExperimentFile } from '#tools/experiments/model/experiment-file.ts'
+import { openExperiment } from '#tools/experiments/state/stored-values.ts'
+import { lastBoard } from '#tools/log-board/stored-values.ts'
 import { loadStoredWork, readFixture } from './testing/stored-work.ts'
 
 const read = (name: string) => readFixture('2.0', name)
@@ -84,7 +95,7 @@ test('present links lead to a topic, a lesson and the run that is saved', async 
 
 test('a lesson is known to be in a file, and that file and its web page have its notes and image', async () => {
   const text = (await lessonRepository.all()).records[0]?.text ?? ''
-  expect([text, `${text}\nMore`].map(isLessonInFile)).toEqual([true, false])
+  expect([text, `${text}\nMore`].map(isInFile)).toEqual([true, false])
   expect(await embedStoredImages(text)).toBe(read('lesson.md'))
   const page = await readWebPageFile(toFile('page.html.txt'))
   assert(typeof page !== 'string')
@@ -131,4 +142,37 @@ test('a backup has those too, with the scenario, and the lesson’s image and un
   localStorage.clear()
   expect(addLocalEntries(work.entries)).toBe(true)
   await expectLocalWork()
+})
+
+const INTRODUCTION = { title: 'One down', note: 'Four are enough.', hasLeadIn: true }
+
+function expectLearnersWork() {
+  expect(loadLessonAnswers('which-can-win')).toEqual({ winner: [2, 4] })
+  expect(courseProgress.get()).toEqual({ done: ['two-leaders'], isWelcomed: true })
+  expect(practiceSession.get()).toMatchObject({ topic: 'vote', seed: 7, correct: 1 })
+  expect(practiceAnswers.get()).toEqual({ 'vote-7-v2': [1] })
+  expect(listReceivedLessons()).toMatchObject([{ title: 'Week 4', credits: 'Staff' }])
+  expect(lastBoard.get()).toBe('112.11.1')
+  expect([loadProgram('own'), listEarlierPrograms('own')[0]?.source]).toEqual(['// Second', '// First'])
+  expect([loadProgramStage('own', 'stage'), loadProgramStage('own', 'passed')]).toEqual([3, 2])
+}
+
+test('another browser has a learner’s progress, code, log board, experiment, and a run with a note', async () => {
+  localStorage.clear()
+  await loadStoredWork('2.0', 'other-storage.json')
+  expectLearnersWork()
+  expect(parseExperimentFile(openExperiment.get() ?? '').title).toBe('My timeouts')
+  expect(pageAddresses.get('my-1')).toBe('https://example.org/week-4.html')
+  const id = lastScenario.get()?.id ?? ''
+  for (const saved of [await scenarioRepository.find(id), loadScenarioFromSessionStorage(id)])
+    expect(saved?.introduction).toEqual(INTRODUCTION)
+})
+
+test('its backup has those that version 2.0 backed up', async () => {
+  const work = await readBackup(toFile('other-backup.json'))
+  assert(typeof work !== 'string')
+  expect(work.scenarios).toMatchObject([{ introduction: INTRODUCTION }])
+  localStorage.clear()
+  addLocalEntries(work.entries)
+  expectLearnersWork()
 })

@@ -21,8 +21,8 @@ export const readFixture = (version: Version, name: string): string =>
   FIXTURES[`./version-${version}/${name}`] ?? ''
 
 /** Puts what a version left in a browser into this one's storage. */
-export async function loadStoredWork(version: Version): Promise<void> {
-  const dump: StorageDump = JSON.parse(readFixture(version, 'storage.json'))
+export async function loadStoredWork(version: Version, name = 'storage.json'): Promise<void> {
+  const dump: StorageDump = JSON.parse(readFixture(version, name))
   Object.assign(localStorage, dump.localStorage)
   Object.assign(sessionStorage, dump.sessionStorage)
   for (const [name, records] of Object.entries(dump.databases))

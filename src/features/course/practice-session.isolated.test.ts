@@ -1,5 +1,4 @@
 import { beforeEach, expect, test } from 'vitest'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
   getSessionQuestion,
   openPracticeSession,
@@ -11,7 +10,7 @@ const open = (topic: string | null, seed: number | null) =>
   openPracticeSession({ kind: 'practice', topic, seed }, 99)
 
 beforeEach(() => {
-  for (const key of safeLocalStorage.keys()) safeLocalStorage.remove(key)
+  localStorage.clear()
 })
 
 test('a question counts once, after going back to it and in a second tab', () => {
@@ -40,7 +39,7 @@ test.each([
   'null',
   '{"topic":"mix","seed":99,"version":1,"draft":["x"],"isSubmitted":true,"correct":3}',
 ])('an invalid URL and the damaged session %s start a new mix', (text) => {
-  safeLocalStorage.set('whitewater.practice', text)
+  localStorage.setItem('whitewater.practice', text)
   const fresh = { topic: 'mix', seed: 99, answer: null, answered: 0, correct: 0 }
   expect(open('unknown', 2 ** 32)).toEqual(fresh)
 })
@@ -53,7 +52,7 @@ test('a tab that was opened earlier adds to the tally of the others', () => {
 })
 
 test('a session from version 0.1 keeps its tally, and its answer is still right', () => {
-  safeLocalStorage.set(
+  localStorage.setItem(
     'whitewater.practice',
     '{"topic":"mix","seed":5,"draft":[1,1,1,2],"isSubmitted":true,"answered":7,"correct":5,"version":2}',
   )

@@ -8,11 +8,10 @@ import {
   type PracticeKind,
   type PracticeQuestion,
 } from '#analysis/practice/practice.ts'
-import { isJsonObject } from '#core/base/json.ts'
 import { upgradePracticeAnswer } from '#services/compatibility/practice-answers.ts'
 import { isCorrectAnswer } from '#services/lessons/grading.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { practiceAnswers, practiceSession } from './stored-values.ts'
 
 /** What the user can practice: a mix of all kinds of question, or one kind. */
 const PRACTICE_TOPICS = ['mix', ...PRACTICE_KINDS] as const
@@ -33,9 +32,6 @@ export interface PracticeSession {
   readonly correct: number
 }
 
-const SESSION_KEY = 'whitewater.practice'
-/** Holds the first answers to the latest questions, so that going back to one does not ask it again. */
-const ANSWERS_KEY = 'whitewater.practice.answers'
 const MAX_SAVED_ANSWERS = 200
 const MAX_SEED = 0xffffffff
 /** No real answer has this many numbers, so a longer stored answer is treated as damaged. */
@@ -77,33 +73,25 @@ export function withSubmittedAnswer(session: PracticeSession, answer: readonly n
 
 /** Saves the session and its answer, so that they survive a reload, a visit to the simulator or going back. */
 export function savePracticeSession(session: PracticeSession): void {
-  safeLocalStorage.set(SESSION_KEY, JSON.stringify({ ...session, version: PRACTICE_GENERATOR_VERSION }))
+  practiceSession.set({ ...session, version: PRACTICE_GENERATOR_VERSION })
   if (session.answer === null) return
   // An object keeps its keys in insertion order, so the slice drops the oldest answers.
-  const answers = Object.entries({ ...readAnswers(), [getQuestionId(session)]: session.answer })
-  safeLocalStorage.set(ANSWERS_KEY, JSON.stringify(Object.fromEntries(answers.slice(-MAX_SAVED_ANSWERS))))
+  const answers = Object.entries({ ...practiceAnswers.get(), [getQuestionId(session)]: session.answer })
+  practiceAnswers.set(Object.fromEntries(answers.slice(-MAX_SAVED_ANSWERS)))
 }
 
 /** A question has the same ID in a mix as under its own topic. */
 const getQuestionId = (question: QuestionAddress): string =>
   `${getKind(question)}-${question.seed}-v${PRACTICE_GENERATOR_VERSION}`
 
-function readAnswers(): Readonly<Record<string, unknown>> {
-  const answers = safeLocalStorage.getJson(ANSWERS_KEY)
-  return isJsonObject(answers) ? answers : {}
-}
-
 function findSavedAnswer(question: QuestionAddress): readonly number[] | null {
-  const answer = readAnswers()[getQuestionId(question)]
+  const answer = practiceAnswers.get()[getQuestionId(question)]
   return isAnswer(answer) ? answer : null
 }
 
-/** Returns the saved session, unvalidated. Earlier versions saved `draft` and `isSubmitted` in place of `answer`. */
-function readSavedSession(): Partial<
+const readSavedSession = (): Partial<
   Record<keyof PracticeSession | 'version' | 'draft' | 'isSubmitted', unknown>
-> {
-  return safeLocalStorage.getJson(SESSION_KEY) ?? {}
-}
+> => practiceSession.get()
 
 function readTally(): Pick<PracticeSession, 'answered' | 'correct'> {
   const saved = readSavedSession()

@@ -2,24 +2,20 @@
 // read. Steps are stored by ID, so that the record survives a revision of the lesson.
 
 import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
-import { isJsonObject } from '#core/base/json.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { loadLessonAnswers } from './saved-answers.ts'
-
-/** Holds each lesson's step IDs, in the order in which they were first seen. The lesson that was read last comes last. */
-const STORAGE_KEY = 'whitewater.read-steps'
+import { readSteps } from './stored-values.ts'
 
 /** Records that the step at `index` has been shown, unless the lesson is done. */
 export function markStepRead(lesson: Lesson, index: number): void {
   if (isDone(lesson)) return
   const indexes = new Set([...listReadIndexes(lesson), index])
-  const { [lesson.id]: _, ...others } = loadStored()
+  const { [lesson.id]: _, ...others } = readSteps.get()
   const stored = { ...others, [lesson.id]: [...indexes].map((i) => getStepAddress(lesson, i)) }
   // The user is warned of a failure once an answer or a finished lesson cannot be saved either.
-  safeLocalStorage.set(STORAGE_KEY, JSON.stringify(stored))
+  readSteps.set(stored)
 }
 
 /** Returns the index of the first step that no visit has shown, or `null` if all have been shown. */
@@ -39,7 +35,7 @@ export function getContinueUrlFragment(lesson: Lesson): string {
 
 /** Returns the one of `lessons` that was read last, of those that are done or can be continued. */
 export function findLastReadLesson(lessons: readonly Lesson[]): Lesson | undefined {
-  return Object.keys(loadStored())
+  return Object.keys(readSteps.get())
     .flatMap((id) => lessons.filter((lesson) => lesson.id === id))
     .findLast((lesson) => isDone(lesson) || canContinue(lesson))
 }
@@ -65,7 +61,7 @@ function findIndexToContinue(lesson: Lesson): number {
 
 /** Lists the steps that have been shown. If only answers are stored, they count up to the last one with an answer. */
 function listReadIndexes(lesson: Lesson): number[] {
-  const stored = loadStored()[lesson.id]
+  const stored = readSteps.get()[lesson.id]
   if (!Array.isArray(stored)) {
     const lastAnswered = listQuestions(lesson).findLast(({ isAnswered }) => isAnswered)
     return lastAnswered === undefined ? [] : [...lesson.steps.keys()].slice(0, lastAnswered.stepIndex + 1)
@@ -75,8 +71,3 @@ function listReadIndexes(lesson: Lesson): number[] {
 }
 
 const listQuestions = (lesson: Lesson) => gradeLesson(lesson, loadLessonAnswers(lesson.id)).questions
-
-function loadStored(): Readonly<Record<string, unknown>> {
-  const stored = safeLocalStorage.getJson(STORAGE_KEY)
-  return isJsonObject(stored) ? stored : {}
-}

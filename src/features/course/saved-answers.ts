@@ -1,17 +1,15 @@
 import { Hasher } from '#core/base/hash.ts'
 import type { LessonAnswers } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { lessonAnswers } from './stored-values.ts'
 
-function storageKey(lessonId: string): string {
-  // An ID with a period encodes a whole lesson from a link. It is thousands of characters long, so it is hashed.
-  const shortId = lessonId.includes('.') ? new Hasher().string(lessonId).value() : lessonId
-  return `whitewater.answers.${shortId}`
-}
+/** An ID with a period encodes a whole lesson from a link. It is thousands of characters long, so it is hashed. */
+const shortenId = (lessonId: string): string =>
+  lessonId.includes('.') ? `${new Hasher().string(lessonId).value()}` : lessonId
 
 /** Returns the answers that the user has submitted in a lesson, from localStorage. Damaged ones are left out. */
 export function loadLessonAnswers(lessonId: string): LessonAnswers {
-  const entries = Object.entries(safeLocalStorage.getJson(storageKey(lessonId)) ?? {})
+  const entries = Object.entries(lessonAnswers.get(shortenId(lessonId)))
   return Object.fromEntries(entries.filter((entry): entry is [string, number[]] => isAnswer(entry[1])))
 }
 
@@ -28,10 +26,10 @@ export function saveLessonAnswer(
 ): LessonAnswers {
   // The stored answers come last, so that an existing answer overrides the new one.
   const answers = { [questionId]: chosen, ...loadLessonAnswers(lessonId) }
-  const isSaved = safeLocalStorage.set(storageKey(lessonId), JSON.stringify(answers))
+  const isSaved = lessonAnswers.set(answers, shortenId(lessonId))
   if (!isSaved) courseProgressStore.setState({ hasUnsaved: true })
   return answers
 }
 
 /** Discards the answers to a lesson so that it can be retaken. A completed lesson stays completed. */
-export const clearLessonAnswers = (lessonId: string): void => safeLocalStorage.remove(storageKey(lessonId))
+export const clearLessonAnswers = (lessonId: string): void => lessonAnswers.remove(shortenId(lessonId))

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { listStoredHomework } from '#services/compatibility/retired-storage.ts'
+import { listStoredTexts } from '#services/compatibility/retired-storage.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import type { RouteOfKind } from '#services/routing/routes.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -21,6 +21,7 @@ import { AssignmentChooser } from './grading/AssignmentChooser.tsx'
 import { GradingPage } from './grading/GradingPage.tsx'
 import { StudentAssignment } from './student/StudentAssignment.tsx'
 import '#ui/workspace/page-layout.css'
+import { studentWork } from './state/stored-values.ts'
 
 const LINK_PROBLEMS: Readonly<Record<AssignmentLinkProblem, string>> = {
   truncated: t('The end of this link is missing. Copy the whole link and try again.'),
@@ -59,7 +60,7 @@ export function HomeworkRoute({ route }: { route: RouteOfKind<'homework' | 'assi
 
 /** Downloads all the homework in this browser, including the answers to assignments that no longer open. */
 function DownloadHomeworkButton() {
-  const stored = listStoredHomework()
+  const stored = listStoredTexts(studentWork)
   if (stored.length === 0) return null
   return (
     <p>

@@ -1,7 +1,6 @@
 import { render, screen } from '@testing-library/react'
 import { assert, expect, test } from 'vitest'
 import { sourceText } from '#dev/testing/source-text.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { decodeAssignmentLink, encodeAssignmentLink } from './data/assignment.ts'
 import { buildClassReport } from './data/class-report.ts'
 import { gradeFile } from './data/grading.ts'
@@ -49,7 +48,7 @@ test('a saved solution to a removed challenge can still be downloaded', async ()
   const assignment = await openAssignment(THE_ONLY_ONE.link)
   const ada = { name: 'Ada', id: null }
   const { scripts } = JSON.parse(THE_ONLY_ONE.file)
-  safeLocalStorage.set(getAnswerKey(assignment, ada, 'race-ahead'), JSON.stringify(scripts['race-ahead']))
+  localStorage.setItem(getAnswerKey(assignment, ada, 'race-ahead'), JSON.stringify(scripts['race-ahead']))
   const file = serializeResultFile(assignment, loadSubmission(assignment, ada), 0)
   expect(JSON.parse(file).scripts).toEqual(scripts)
 })
@@ -62,6 +61,6 @@ test('a draft still gives the link that was sent', async () => {
     challenges: ['elect-s4', 'race-ahead'],
     version: 2,
   }
-  safeLocalStorage.set('whitewater.homework.draft', JSON.stringify(draft))
+  localStorage.setItem('whitewater.homework.draft', JSON.stringify(draft))
   expect(await encodeAssignmentLink(loadDraft())).toBe(ONE_OF_TWO.link)
 })

@@ -37,6 +37,7 @@ import { useSpeakerWindowConnection } from './speaker/connection.ts'
 import { usePresentationCommands } from './use-presentation-commands.ts'
 import './presentation.css'
 import '#ui/lesson/present-mode/present-mode.css'
+import { keepImprovisedRuns } from './control/improvised-runs.ts'
 
 /**
  * Present mode, as the audience sees it. Shows the run as slides for a projector, above controls that fade while the
@@ -52,6 +53,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
     getGoalPlayer(run)
     // Records the revealed answers, so that Back can show them again.
     getShownAnswers(run)
+    keepImprovisedRuns(run)
   }, [run])
   const step = useCurrentStep()
   const hasCluster = useLessonState(showsCluster)

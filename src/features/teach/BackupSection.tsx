@@ -7,14 +7,19 @@ import { offerNewerVersionForFile } from '#services/offline/outdated-page.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
-import { useNeedsBackup } from '#ui/components/hooks/use-needs-backup.ts'
+import { useNeedsFile } from '#ui/components/hooks/use-needs-file.ts'
 import { Warning } from './SavedRow.tsx'
 import './teach.css'
+import { listWorkTexts, readLocalEntries } from '#services/backup/local-entries.ts'
 
 /** Saves and restores a backup, and says why work that was saved elsewhere, even on another port, is not listed. */
 export function BackupSection() {
   const { input, openFileDialog } = useFileInput((file) => void trackWork(restore(file)))
-  const needsBackup = useNeedsBackup(useStore(savedLessonStore).all ?? [])
+  const lessons = useStore(savedLessonStore).all ?? []
+  const needsBackup = useNeedsFile([
+    ...lessons.map(({ text }) => text),
+    ...listWorkTexts(readLocalEntries([])),
+  ])
   return (
     <section className="teach-backup" aria-label={t('Backup')}>
       <p>
@@ -32,7 +37,7 @@ export function BackupSection() {
         </Button>
         {input}
       </div>
-      {needsBackup && <Warning>{t('Some changes to your lessons are in no file yet.')}</Warning>}
+      {needsBackup && <Warning>{t('Some of your work may not be in any file yet.')}</Warning>}
     </section>
   )
 }

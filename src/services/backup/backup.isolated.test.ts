@@ -112,7 +112,7 @@ test('an older backup takes back no later edit but offers its own version, and b
   expect(listTexts().sort()).toEqual(['Deleted', 'Edited again'])
   expect(browser.getToast()?.text).toContain(sourceText('backupLessonsOlder'))
   browser.getToast()?.action?.run()
-  expect(listTexts().sort()).toEqual(['Deleted', 'Edited', 'Edited again'])
+  await expect.poll(() => listTexts().sort()).toEqual(['Deleted', 'Edited', 'Edited again'])
   await browser.restore(backup)
   expect(browser.getToast()?.text).not.toContain(sourceText('backupLessonsOlder'))
 })
@@ -219,4 +219,85 @@ test('each link of an assignment is counted once, as under Teach', async () => {
   expect(browser.getToast()?.text).toContain(
     sourceText('backupContents', { lessons: 0, scenarios: 0, assignments: 2 }),
   )
+})
+
+const titled = (title: string, body = '') => `---\ntitle: ${title}\n---\n${body}`
+
+test('a restore renames no lesson, and an older version keeps its date and says where it is from', async () => {
+  const home = await openBrowser('empty')
+  const shared = home.addLesson(titled('Week 1', 'shared'))
+  const oldBackup = await home.backUp()
+  const { savedAt } = home.findSavedLesson(shared) ?? expect.unreachable()
+  home.updateLesson(shared, titled('Week 1', 'edited at home'))
+  home.addLesson(titled('Week 2', 'made at home'))
+  const backup = await home.backUp()
+
+  const office = await openBrowser('empty')
+  await office.restore(oldBackup)
+  office.updateLesson(shared, titled('Week 1', 'edited at the office'))
+  office.addLesson(titled('Week 2', 'made later at the office'))
+  await office.restore(oldBackup)
+  office.getToast()?.action?.run()
+  await expect.poll(() => office.listLessons().length).toBe(3)
+  await office.restore(backup)
+  const labels = office
+    .listLessons()
+    .map((lesson) => [lesson.text.split('\n')[3], office.labelSavedLesson(lesson)])
+  expect(Object.fromEntries(labels)).toEqual({
+    'edited at the office': 'Week 1',
+    'made later at the office': 'Week 2',
+    'made at home': 'Week 2 (2)',
+    shared: 'Week 1 (from a backup)',
+    'edited at home': 'Week 1 (from a backup, 2)',
+  })
+  expect(office.listLessons().find(({ text }) => text.endsWith('shared'))?.savedAt).toBe(savedAt)
+})
+
+test('a backup has the images of lessons, undo histories, drafts and links, and storage keeps the others', async () => {
+  const browser = await openBrowser('empty')
+  const { encodeAssignmentLink } = await import('#features/homework/data/assignment.ts')
+  const { EMPTY_DRAFT } = await import('#features/homework/data/draft.ts')
+  const { takeImages } = await import('../lessons/images.ts')
+  const toUrl = (name: string) => `data:image/png;base64,${btoa(name)}`
+  const toFile = (name: string) => titled(name, `\n## One\n\n![A picture](${toUrl(name)})\n`)
+  const used = ['shown', 'undo', 'redo', 'draft', 'set aside', 'link']
+  const ids = Object.fromEntries([...used, 'deleted'].map((name) => [name, browser.addLesson(toFile(name))]))
+  // The edit leaves part of the image's ID in place, so no patch has all of it.
+  browser.updateLesson(ids['undo'] ?? '', takeImages(toFile('undo')).replace('[image-', '[imago-'))
+  const redone = browser.addLesson('Empty')
+  browser.updateLesson(redone, takeImages(toFile('redo')))
+  browser.undoOrRedoLesson(redone, 'undo')
+  const toDraft = (name: string) => ({ ...EMPTY_DRAFT, ownLessons: [takeImages(toFile(name))] })
+  Object.assign(localStorage, {
+    'whitewater.homework.draft': JSON.stringify(toDraft('draft')),
+    'whitewater.homework.draft.a': JSON.stringify(toDraft('set aside')),
+    'whitewater.assignment.a': JSON.stringify({ link: await encodeAssignmentLink(toDraft('link')) }),
+    [`whitewater.page-contents.${ids['deleted']}`]: '{"title":"deleted"}',
+  })
+  await browser.backUp()
+  for (const lesson of browser.listLessons())
+    if (![ids['shown'], ids['undo'], redone].includes(lesson.id)) browser.removeLesson(lesson)
+  const backup = await browser.backUp()
+  expect(Object.values(JSON.parse(backup).work.images).sort()).toEqual(used.map(toUrl).sort())
+  expect(backup).not.toContain('deleted')
+  expect((await browser.dump()).images).toHaveLength(used.length + 1)
+})
+
+test('a lesson that was received, and is at another step in the backup, is listed once', async () => {
+  const browser = await openBrowser('empty')
+  const atStep = (step: number) =>
+    JSON.stringify([{ title: 'A', credits: '', fragment: `#/learn/m1.AAAA/${step}` }])
+  localStorage.setItem('whitewater.received-lessons', atStep(3))
+  await browser.restore(toBackup({ 'whitewater.received-lessons': atStep(2) }))
+  expect(localStorage.getItem('whitewater.received-lessons')).toBe(atStep(3))
+})
+
+test('each document that a restore could not add is offered in turn', async () => {
+  const browser = await openBrowser('empty')
+  await browser.restore(toBackup({ 'whitewater.board': '1.1', 'whitewater.experiment': 'own' }))
+  await browser.restore(toBackup({ 'whitewater.board': '1.2', 'whitewater.experiment': 'other' }))
+  expect(browser.getToast()?.text).toContain(sourceText('backupExperimentDiffers'))
+  browser.getToast()?.action?.run()
+  expect([location.hash, browser.getToast()?.action?.label]).toEqual(['#/board/1.2', 'Open its experiment'])
+  history.replaceState(null, '', '/')
 })

@@ -5,35 +5,40 @@ import type { ReadableFile } from '#core/base/file-text.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { markLessonsInFile } from '../lessons/filed-lessons.ts'
-import { IMAGE_LEFT_OUT_MESSAGE, readAllImages, storeImages } from '../lessons/images.ts'
-import { lessonRepository } from '../lessons/lesson-repository.ts'
-import { addLesson, loadSavedLessons, savedLessonStore } from '../lessons/saved-lessons.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { IMAGE_LEFT_OUT_MESSAGE, readImages, storeImages } from '../lessons/images.ts'
+import { lessonRepository, listLessonTexts, type SavedLesson } from '../lessons/lesson-repository.ts'
+import { loadSavedLessons, peekLessonTitle, savedLessonStore } from '../lessons/saved-lessons.ts'
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
+import { markInFile } from '../persistence/filed-work.ts'
 import { downloadFile } from '../persistence/files.ts'
-import type { DocumentRepository, StoredRecord } from '../persistence/repository.ts'
-import { scenarioRepository } from '../persistence/scenario-repository.ts'
-import { navigate } from '../routing/navigation.ts'
-import { LOG_BOARD_URL_FRAGMENT } from '../routing/routes.ts'
+import type { StoredRecord } from '../persistence/repository.ts'
+import { type SavedScenario, scenarioRepository } from '../persistence/scenario-repository.ts'
+import { pickNewer } from '../persistence/version-vector.ts'
 import { askToKeepStorage } from '../storage/eviction.ts'
 import { withProgressToast } from '../ui-state/progress-toast.ts'
-import { showToast } from '../ui-state/ui-store.ts'
+import { showToast, type ToastMessage } from '../ui-state/ui-store.ts'
 import { type BackedUpWork, MAX_BACKUP_BYTES, readBackup, serializeBackup } from './backup-file.ts'
 import {
   addLocalEntries,
   countAssignmentLinks,
-  listOverruledKeys,
+  listEntryLessons,
+  listOverruled,
+  listWorkTexts,
   readLocalEntries,
 } from './local-entries.ts'
-
-const BOARD_KEY = 'whitewater.board'
 
 /** Downloads a backup. If storage does not respond, there is none, because it might lack something. */
 export async function downloadBackup(): Promise<void> {
   const [lessons, scenarios] = await Promise.all([lessonRepository.all(), scenarioRepository.all()])
   if (lessons.isPartial || scenarios.isPartial) return notifyUnresponsive()
-  const images = await waitForStorage(readAllImages())
-  const work = { lessons: lessons.records, scenarios: scenarios.records, images, entries: readLocalEntries() }
+  const entries = readLocalEntries(lessons.records.map(({ id }) => id))
+  // Storage also keeps the images of deleted lessons.
+  const usedIds = new Set((await listEntryLessons(entries)).flatMap(listImageIds))
+  for (const lesson of lessons.records)
+    for (const text of listLessonTexts(lesson)) for (const id of listImageIds(text)) usedIds.add(id)
+  const images = await waitForStorage(readImages([...usedIds]))
+  const work = { lessons: lessons.records, scenarios: scenarios.records, images, entries }
   const file = toFile(work)
   if (file === null)
     return showToast(
@@ -46,7 +51,7 @@ export async function downloadBackup(): Promise<void> {
   const name = `whitewater-${new Date().toLocaleDateString('sv')}.backup.json`
   downloadFile(name, file)
   const texts = work.lessons.map(({ text }) => text)
-  markLessonsInFile(texts)
+  markInFile([...texts, ...listWorkTexts(entries)])
   const confirmation = joinSentences(t('Saved as {name}.', { name }), describeContents(work))
   if (texts.flatMap(listImageIds).every((id) => id in images)) showToast(confirmation)
   else showToast(joinSentences(confirmation, IMAGE_LEFT_OUT_MESSAGE), 'bad')
@@ -84,41 +89,54 @@ export async function restoreBackup(file: ReadableFile): Promise<boolean> {
   return isStored
 }
 
-/** Says what was added, and where this browser's own work stayed. Offers the backup's lessons or log board then. */
+/** Says what was added, and where this browser's own work stayed. Offers the backup's versions of that. */
 function confirmRestore(work: BackedUpWork): void {
-  const overruled = listOverruledKeys(work.entries)
-  const hasOtherBoard = overruled.includes(BOARD_KEY)
+  const overruled = listOverruled(work.entries)
   const savedTexts = new Set(savedLessonStore.getState().all?.map(({ text }) => text))
   const olderLessons = work.lessons.filter(({ text }) => !savedTexts.has(text))
-  const text = joinSentences(
+  const offers = overruled.flatMap(({ stored: { backup }, value }) =>
+    backup?.offer ? { ...backup.offer, run: () => backup.offer?.open(value) } : [],
+  )
+  const lessonOffer = {
+    notice: t(/* id: backupLessonsOlder */ 'Lessons that you have edited since keep those edits.'),
+    label: t('Add their older versions'),
+    run: () => void trackWork(addLessons(olderLessons.map(toSecondVersion)).then(loadSavedLessons)),
+  }
+  const summary = joinSentences(
     t(/* id: backupRestored */ 'The backup is added to your work.'),
     describeContents(work),
-    olderLessons.length > 0
-      ? t(/* id: backupLessonsOlder */ 'Lessons that you have edited since keep those edits.')
-      : '',
-    overruled.some((key) => key !== BOARD_KEY)
+    overruled.length > offers.length
       ? t(/* id: backupProgressDiffers */ 'Where its answers or progress differ, this browser keeps its own.')
       : '',
-    hasOtherBoard ? t(/* id: backupBoardDiffers */ 'Its log board does not replace yours.') : '',
   )
-  const openBoard = () => navigate(`${LOG_BOARD_URL_FRAGMENT}/${work.entries[BOARD_KEY]}`)
-  const addOlderLessons = () => {
-    for (const lesson of olderLessons) addLesson(lesson.text)
+  showOffers(summary, [...(olderLessons.length > 0 ? [lessonOffer] : []), ...offers])
+}
+
+/** A toast has one button, so taking an offer brings up the next. */
+function showOffers(
+  summary: string,
+  offers: readonly (NonNullable<ToastMessage['action']> & { notice: string })[],
+): void {
+  const [first, ...others] = offers
+  const run = () => {
+    first?.run()
+    if (others.length > 0) showOffers('', others)
   }
-  if (olderLessons.length > 0)
-    showToast(text, 'plain', { label: t('Add their older versions'), run: addOlderLessons })
-  else showToast(text, 'plain', hasOtherBoard ? { label: t('Open it'), run: openBoard } : null)
+  showToast(
+    joinSentences(summary, ...offers.map(({ notice }) => notice)),
+    'plain',
+    first ? { label: first.label, run } : null,
+  )
 }
 
 async function addWork({ lessons, scenarios, images, entries }: BackedUpWork): Promise<boolean> {
   const results = await Promise.all([
     storeImages(images).then((problem) => problem === null),
-    ...lessons.map((lesson) => addRecord(lessonRepository, lesson)),
-    // The next visit is not to reopen a scenario just because another browser had it open.
-    ...scenarios.map((scenario) => addRecord(scenarioRepository, { ...scenario, left: true })),
+    addLessons(lessons),
+    ...scenarios.map(addScenario),
     addLocalEntries(entries),
   ])
-  markLessonsInFile(lessons.map(({ text }) => text))
+  markInFile([...lessons.map(({ text }) => text), ...listWorkTexts(entries)])
   // A lesson that was deleted on this page would otherwise still be listed as deleted.
   savedLessonStore.setState(({ deleted }) => ({
     deleted: deleted.filter(({ id }) => !lessons.some((lesson) => lesson.id === id)),
@@ -129,15 +147,43 @@ async function addWork({ lessons, scenarios, images, entries }: BackedUpWork): P
   return results.every(Boolean)
 }
 
+/** Restoring the same backup again finds the same copy. */
+const getCopyId = (record: StoredRecord): string =>
+  `${record.id}-${new Hasher().string(JSON.stringify(record)).value().toString(36)}`
+
 /** The repository keeps whichever version has the other's edits, or else both. */
-async function addRecord<T extends StoredRecord>(
-  repository: DocumentRepository<T>,
-  record: T,
-): Promise<boolean> {
-  // Restoring the same backup again finds the same copy.
-  const copyId = `${record.id}-${new Hasher().string(JSON.stringify(record)).value().toString(36)}`
-  const { problem } = await repository.save(record, copyId, { hasEdits: false })
-  return problem === null
+async function addScenario(backedUp: SavedScenario): Promise<boolean> {
+  // The next visit is not to reopen a scenario just because another browser had it open.
+  const scenario = { ...backedUp, left: true }
+  return (await scenarioRepository.save(scenario, getCopyId(scenario), { hasEdits: false })).problem === null
+}
+
+/** Returns a backup's lesson as one that stands beside the browser's own version. */
+const toSecondVersion = (lesson: SavedLesson): SavedLesson => ({
+  ...lesson,
+  id: getCopyId(lesson),
+  isFromBackup: true,
+})
+
+/** Like `addScenario`. Lessons with one title are numbered by `createdAt`, and those that are here keep their numbers. */
+async function addLessons(lessons: readonly SavedLesson[]): Promise<boolean> {
+  const { records } = await lessonRepository.all()
+  const titles = new Set(records.map(({ text }) => peekLessonTitle(text)))
+  const nextTime = records.reduce((time, { createdAt = 0 }) => Math.max(time, createdAt + 1), Date.now())
+  const oldestFirst = lessons.toSorted((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0))
+  const saves = oldestFirst.map((backedUp, i) => {
+    const namesake = records.find(({ id }) => id === backedUp.id)
+    const isConflict = namesake && pickNewer(namesake, backedUp, ({ version }) => version) === null
+    const lesson = isConflict ? toSecondVersion(backedUp) : backedUp
+    const own = records.find(({ id }) => id === lesson.id)
+    const createdAt = own
+      ? own.createdAt
+      : titles.has(peekLessonTitle(lesson.text))
+        ? nextTime + i
+        : lesson.createdAt
+    return lessonRepository.save({ ...lesson, createdAt }, getCopyId(lesson), { hasEdits: false })
+  })
+  return (await Promise.all(saves)).every(({ problem }) => problem === null)
 }
 
 /** Waits for storage for as long as it takes, which is seconds with many images, and says so meanwhile. */

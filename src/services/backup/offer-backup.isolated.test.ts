@@ -1,6 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { addLesson, downloadLesson } from '../lessons/saved-lessons.ts'
+import { changedWork } from '../storage/eviction.ts'
 import { setToast, uiStore } from '../ui-state/ui-store.ts'
 import { offerBackup } from './offer-backup.ts'
 
@@ -11,7 +12,8 @@ afterEach(finishPendingWork)
 
 async function isOffered(text: string, lessonId = 'my-1'): Promise<boolean> {
   setToast(null)
-  await offerBackup(lessonId, text)
+  changedWork.set(lessonId, () => text)
+  await offerBackup()
   return uiStore.getState().toast !== null
 }
 

@@ -22,7 +22,6 @@ import { afterEventsAt, type StoredPosition, toRunPosition } from '#core/simulat
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { pausePlayback, setPlaying } from '../actions/playback.ts'
-import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { resetRingTool, setSelection } from '../selection/selection.ts'
 import {
   acceptAsAttempt,
@@ -33,6 +32,7 @@ import {
   isLessonSuspended,
   isLiveGoalStep,
 } from './lesson-state.ts'
+import { savedAttempts } from './saved-attempts.ts'
 
 /** The longest that playback takes to get to the goal or to the next pause, in milliseconds. */
 const MAX_PLAY_MS = 12_000
@@ -280,29 +280,18 @@ class GoalPlayer {
 
   /** Returns the script of the saved attempt, which is empty if there is none or it is damaged. */
   private loadScript(scene: Scenario): readonly ScriptItem[] {
-    const key = this.getStorageKey()
-    if (key === null) return []
-    try {
-      const script: unknown = JSON.parse(safeSessionStorage.get(key) ?? '[]')
-      const checked = validateScenario({ ...scene, script, steps: [] })
-      return checked.ok ? checked.scenario.script : []
-    } catch {
-      return []
-    }
-  }
-
-  /** Keeps the attempt for a reload, or forgets it if `script` is `null`. */
-  private saveScript(script: readonly ScriptItem[] | null): void {
-    const key = this.getStorageKey()
-    if (key === null) return
-    if (script === null) safeSessionStorage.remove(key)
-    else safeSessionStorage.set(key, JSON.stringify(script))
-  }
-
-  /** Returns `null` if the lesson does not keep attempts across a reload. */
-  private getStorageKey(): string | null {
     const { attemptName } = getLessonStore(this.run).getState().lesson
-    return attemptName === undefined ? null : `whitewater.attempt.${attemptName}`
+    if (attemptName === undefined) return []
+    const checked = validateScenario({ ...scene, script: savedAttempts.get(attemptName), steps: [] })
+    return checked.ok ? checked.scenario.script : []
+  }
+
+  /** Keeps the attempt for a reload, if the lesson wants that, or forgets it if `script` is `null`. */
+  private saveScript(script: readonly ScriptItem[] | null): void {
+    const { attemptName } = getLessonStore(this.run).getState().lesson
+    if (attemptName === undefined) return
+    if (script === null) savedAttempts.remove(attemptName)
+    else savedAttempts.set(script, attemptName)
   }
 
   /** Returns the current step if it is a goal that can be attempted and playback has arrived there, or else `null`. */

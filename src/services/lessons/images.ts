@@ -111,10 +111,15 @@ export async function storeImages(images: Readonly<Record<string, string>>): Pro
   return null
 }
 
-/** Resolves to the data URLs of all images that are stored or in memory, by their IDs. */
-export async function readAllImages(): Promise<Record<string, string>> {
-  const stored = await database.transact('readonly', (store) => store.getAll()).catch(() => [])
-  return { ...Object.fromEntries(stored.map(({ id, url }) => [id, url])), ...pickImages([...unsavedIds]) }
+/** Resolves to the data URLs of images by their IDs, without any that are neither stored nor in memory. */
+export async function readImages(ids: readonly string[]): Promise<Record<string, string>> {
+  const stored = await database
+    .transact('readonly', (store) => Promise.all(ids.map((id) => store.get(id))))
+    .catch(() => [])
+  return {
+    ...Object.fromEntries(stored.filter(Boolean).map(({ id, url }) => [id, url])),
+    ...pickImages(ids.filter((id) => unsavedIds.has(id))),
+  }
 }
 
 const pickImages = (ids: readonly string[]): Record<string, string> =>

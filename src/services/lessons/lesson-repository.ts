@@ -2,12 +2,9 @@
 // that make up its undo history. Several tabs can edit one lesson, so each record has a version vector to
 // detect conflicts.
 
-import { isJsonObject } from '#core/base/json.ts'
 import { DocumentRepository } from '../persistence/repository.ts'
+import { isNumberRecord, pickNewer, type VersionVector } from '../persistence/version-vector.ts'
 import type { IncludedSteps } from './included-changes.ts'
-
-/** A lesson's version vector: maps the ID of each tab that edited it to the time of its last edit. */
-type VersionVector = Readonly<Record<string, number>>
 
 /** A lesson saved in this browser, with its version and undo history. */
 export interface SavedLesson {
@@ -15,7 +12,9 @@ export interface SavedLesson {
   /** When the lesson was last changed, in ms since the Unix epoch. */
   readonly savedAt: number
   /** When the lesson was added, in the same unit. Version 1.3 and earlier did not record it. */
-  readonly createdAt?: number
+  readonly createdAt?: number | undefined
+  /** Set if a backup has added this version beside the one that the browser had. */
+  readonly isFromBackup?: true
   /** The Markdown, which is kept even while it has mistakes. */
   readonly text: string
   readonly version: VersionVector
@@ -28,13 +27,6 @@ export interface SavedLesson {
    */
   readonly included?: IncludedSteps | undefined
 }
-
-/** Whether the first version of a lesson includes every edit that the second one has. */
-export const versionVectorIncludes = (version: VersionVector, other: VersionVector): boolean =>
-  Object.entries(other).every(([writer, editedAt]) => (version[writer] ?? 0) >= editedAt)
-
-const isNumberRecord = (value: unknown): boolean =>
-  isJsonObject(value) && Object.values(value).every(Number.isFinite)
 
 const isPatch = (patch: Partial<TextPatch> | null): boolean =>
   typeof patch?.text === 'string' && Number.isInteger(patch.start) && Number.isInteger(patch.length)
@@ -54,7 +46,7 @@ export function isSavedLesson(value: unknown): value is SavedLesson {
 /** The lessons saved in this browser. */
 export const lessonRepository = new DocumentRepository('whitewater-lessons', {
   isValid: isSavedLesson,
-  supersedes: (record, other) => versionVectorIncludes(record.version, other.version),
+  merge: (record, other) => pickNewer(record, other, ({ version }) => version),
 })
 
 /** One entry of the undo or redo stack. It replaces `length` characters from `start` on with `text`. */
@@ -83,3 +75,15 @@ export function diffText(from: string, to: string): TextPatch {
 /** Returns the patched text. */
 export const applyTextPatch = (from: string, { start, length, text }: TextPatch): string =>
   from.slice(0, start) + text + from.slice(start + length)
+
+/** Yields a lesson's text, and every text that undo or redo can bring back. */
+export function* listLessonTexts({ text, undo, redo }: SavedLesson): Generator<string> {
+  yield text
+  for (const stack of [undo, redo]) {
+    let version = text
+    for (const patch of stack.toReversed()) {
+      version = applyTextPatch(version, patch)
+      yield version
+    }
+  }
+}

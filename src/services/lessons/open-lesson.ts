@@ -4,11 +4,11 @@ import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
 import { offerNewerVersionForFile } from '../offline/outdated-page.ts'
+import { markInFile } from '../persistence/filed-work.ts'
 import { navigate } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment, lessonUrlFragment } from '../routing/routes.ts'
 import { withProgressToast } from '../ui-state/progress-toast.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { markLessonsInFile } from './filed-lessons.ts'
 import { saveImages, takeImages } from './images.ts'
 import { addLesson, loadSavedLessons, savedLessonStore } from './saved-lessons.ts'
 
@@ -30,7 +30,7 @@ export async function openStoredLesson(markdown: string): Promise<boolean> {
   if (imageIds === null) return false
   const text = takeImages(markdown.replace(/\r\n?/g, '\n'), imageIds)
   if (text.length > MAX_SCENARIO_FILE_LENGTH) return rejectLargeLesson()
-  markLessonsInFile([text])
+  markInFile([text])
   const id = await saveUnlessPresent(text)
   const { ok } = parseLessonFile(text)
   navigate(ok ? lessonUrlFragment(id) : lessonEditorUrlFragment(id))

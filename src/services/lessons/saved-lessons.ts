@@ -7,16 +7,17 @@
 import { dequal } from 'dequal'
 import { t } from '#core/i18n/translate.ts'
 import { createErrorIsolatingStore } from '#engine/client/run/safe-store.ts'
+import { isInFile, markInFile } from '../persistence/filed-work.ts'
 import { downloadFile } from '../persistence/files.ts'
 import { toFileNameStem } from '../persistence/names.ts'
 import { createRandomId } from '../persistence/random.ts'
 import type { StoredDocumentListing, UnreadableStoredRecord } from '../persistence/repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from '../persistence/save-warning.ts'
+import { addEdit, versionVectorIncludes } from '../persistence/version-vector.ts'
 import { currentUrlFragment } from '../routing/navigation.ts'
 import { lessonEditorUrlFragment } from '../routing/routes.ts'
-import { askToKeepStorage } from '../storage/eviction.ts'
+import { askToKeepStorage, changedWork } from '../storage/eviction.ts'
 import { showToast } from '../ui-state/ui-store.ts'
-import { isLessonInFile, markLessonsInFile } from './filed-lessons.ts'
 import { hasMissingImage, hasUnsavedImage, saveImages, takeImages, toLessonFile } from './images.ts'
 import type { IncludedSteps } from './included-changes.ts'
 import {
@@ -25,10 +26,10 @@ import {
   lessonRepository,
   type SavedLesson,
   type TextPatch,
-  versionVectorIncludes,
 } from './lesson-repository.ts'
 
-interface SavedLessonsState {
+/** What this page knows of the saved lessons. */
+export interface SavedLessonsState {
   /** The saved lessons; `null` until loaded. */
   readonly all: readonly SavedLesson[] | null
   /** The lessons deleted since the page was loaded, kept so that they can be restored. */
@@ -56,8 +57,6 @@ const MAX_UNDO_PATCHES = 100
 /** The most characters in a lesson's undo stack. The stack is saved at every key press, so it must stay small. */
 const MAX_UNDO_LENGTH = 300_000
 
-/** A random ID that identifies this tab's writes in a lesson's version vector. */
-const writerId = createRandomId()
 /**
  * Has an entry for each lesson whose edits storage has not confirmed, by the lesson's ID. The value is the ID
  * under which a copy is saved if another tab has made conflicting edits.
@@ -211,7 +210,7 @@ export function peekLessonTitle(text: string): string {
 
 /**
  * Returns a saved lesson's name in a list. Lessons with one title are numbered, oldest first. The title itself stays
- * as it is, because a class sees it on the first slide.
+ * as it is, because a class sees it on the first slide. The versions from backups are numbered apart.
  * @param originals The built-in lessons that are listed nearby. A lesson with the title of one is called its copy.
  */
 export function labelSavedLesson(
@@ -223,7 +222,11 @@ export function labelSavedLesson(
   const isOlder = ({ id, createdAt = 0 }: SavedLesson) =>
     (createdAt - (lesson.createdAt ?? 0) || id.localeCompare(lesson.id)) < 0
   const older = [...(all ?? []), ...deleted].filter(isOlder)
-  const number = 1 + older.filter(({ text }) => peekLessonTitle(text) === title).length
+  const isNamesake = ({ text, isFromBackup }: SavedLesson) =>
+    isFromBackup === lesson.isFromBackup && peekLessonTitle(text) === title
+  const number = 1 + older.filter(isNamesake).length
+  if (lesson.isFromBackup)
+    return t('{title} ({number, plural, =1 {from a backup} other {from a backup, #}})', { title, number })
   if (originals.some((original) => original.title === title))
     return t('{title} ({number, plural, =1 {copy} other {copy #}})', { title, number })
   return number === 1 ? title : t('{title} ({number})', { title, number })
@@ -234,7 +237,7 @@ export async function downloadLesson(text: string): Promise<void> {
   const name = `${toFileNameStem(peekLessonTitle(text)) ?? 'lesson'}.md`
   downloadFile(name, await toLessonFile(text), 'text/markdown')
   if (hasMissingImage(text)) return
-  markLessonsInFile([text])
+  markInFile([text])
   showToast(t('Saved as {name}', { name }))
 }
 
@@ -257,14 +260,15 @@ const warnIfSaveFails = createSaveFailureNotifier(hasUnsavedWork, downloadSavedL
 function saveVersion(edited: SavedLesson): SavedLesson {
   const { id, version } = edited
   const savedAt = Math.max(Date.now(), edited.savedAt + 1)
-  const entry = { ...edited, savedAt, version: { ...version, [writerId]: savedAt } }
+  const entry = { ...edited, savedAt, version: addEdit(version, savedAt) }
   const copyId = copyIdsOfUnsaved.get(id) ?? `my-${createRandomId()}`
   copyIdsOfUnsaved.set(id, copyId)
   savedLessonStore.setState(({ all }) => ({
     all: [entry, ...without(all, id)],
     unsaved: [...copyIdsOfUnsaved.keys()],
   }))
-  if (!isLessonInFile(entry.text)) askToKeepStorage()
+  if (!isInFile(entry.text)) askToKeepStorage()
+  changedWork.set(id, () => findSavedLesson(id)?.text)
   const savingText = lessonRepository.save(entry, copyId)
   const savingAll = Promise.all([savingText, saveImages(entry.text)]).then(([saved, imageProblem]) => ({
     ...saved,

@@ -3,8 +3,8 @@
 // that: a new field in a lesson looks like a mistake, and a new built-in ID like a typo.
 
 import { t } from '#core/i18n/translate.ts'
-import { safeSessionStorage } from '../persistence/tab-state.ts'
 import { currentBrowserNavigation } from '../routing/navigation.ts'
+import { declareStored } from '../storage/stored-value.ts'
 import { hasVolatileWork } from '../ui-state/language-switch.ts'
 import { reloadPage } from '../ui-state/reload.ts'
 import { isPresenting, setToast, showToast, uiStore } from '../ui-state/ui-store.ts'
@@ -18,10 +18,10 @@ const CHECK_TIMEOUT_MS = 3000
  */
 const RELOAD_TIMEOUT_MS = 5000
 /**
- * The sessionStorage key of the version that this tab last reloaded away from. A tab does that only once per
+ * The version that this tab last reloaded away from. A tab does that only once per
  * version, so that a stale cache cannot make it reload forever.
  */
-const RELOADED_FROM_VERSION_KEY = 'whitewater.leftVersion'
+const leftVersion = declareStored({ key: 'whitewater.leftVersion', isPerTab: true })
 
 const UPDATING_MESSAGE = t(/* id: updatingForLink */ 'Updating Whitewater to open this link…')
 
@@ -34,12 +34,12 @@ export async function retryLinkInNewerVersion(): Promise<void> {
   const { signal } = currentBrowserNavigation()
   const version = getRunningVersion()
   const canReload = () => !signal.aborted && !hasVolatileWork() && !isPresenting()
-  if (version === undefined || safeSessionStorage.get(RELOADED_FROM_VERSION_KEY) === version) return
+  if (version === undefined || leftVersion.get() === version) return
   if (!(await isOutdated(version)) || !canReload()) return
   showToast(UPDATING_MESSAGE)
   const isUpdateReady = await prepareUpdate()
   // Reload only if the attempt can be recorded, since nothing else would prevent a reload loop.
-  if (isUpdateReady && canReload() && safeSessionStorage.set(RELOADED_FROM_VERSION_KEY, version)) {
+  if (isUpdateReady && canReload() && leftVersion.set(version)) {
     reloadPage()
     await new Promise((resolve) => setTimeout(resolve, RELOAD_TIMEOUT_MS))
   }

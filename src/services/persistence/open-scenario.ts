@@ -18,7 +18,6 @@ import { isPlayingOn, setPlaying } from '../actions/playback.ts'
 import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { currentRoute } from '../routing/navigation.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { addToToast, CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
 import { downloadScenario, downloadUnreadableRecords } from './files.ts'
 import type { EditJournalParseResult } from './journal.ts'
@@ -27,13 +26,14 @@ import { createRandomId } from './random.ts'
 import type { DocumentSaveResult, StoredDocumentListing } from './repository.ts'
 import { createSaveFailureNotifier, warnIfDeletionFails } from './save-warning.ts'
 import {
+  getIntroductionVersion,
   type LinkIntroductionDraft,
   type SavedScenario,
   scenarioRepository,
   serializeEditJournal,
   serializeScenarioCompact,
 } from './scenario-repository.ts'
-import { LAST_SCENARIO_STORAGE_KEY } from './startup.ts'
+import { lastScenario } from './startup.ts'
 import {
   pushScenarioHistoryEntry,
   removeScenarioFromSessionStorage,
@@ -41,6 +41,7 @@ import {
   type SessionStorageScenario,
   saveScenarioToSessionStorage,
 } from './tab-state.ts'
+import { addEdit, type VersionVector } from './version-vector.ts'
 
 /** Tracks the ID under which the open scenario is autosaved, and what was last saved. */
 interface SaveState {
@@ -53,12 +54,15 @@ interface SaveState {
   originalJson: string
   /** When it was last saved, in ms since the Unix epoch. Every save gets a later time than the one before. */
   savedAt: number
-  /** The journal at the last save, or `null` if nothing has been saved yet. */
+  /** The journal that the repository has been given, or `null` if there is something else that it lacks. */
   savedJournal: string | null
   introduction: LinkIntroductionDraft | undefined
+  introductionVersion: VersionVector
   /** Called whenever a saved scenario has been reopened. */
   onReopen?: () => void
 }
+
+const NOTHING_SAVED = { savedJournal: null, introduction: undefined, introductionVersion: {} }
 
 const getSaveState = memoizePerRun(
   (run): SaveState => ({
@@ -67,8 +71,7 @@ const getSaveState = memoizePerRun(
     link: null,
     originalJson: serializeScenarioCompact(run.state.getState().scenario),
     savedAt: 0,
-    savedJournal: null,
-    introduction: undefined,
+    ...NOTHING_SAVED,
   }),
 )
 
@@ -86,8 +89,12 @@ export const getEnteredIntroduction = (run: Run): LinkIntroductionDraft | undefi
 
 /** Keeps an introduction with the run's scenario, and saves it as an edit would be. */
 export function saveEnteredIntroduction(run: Run, introduction: LinkIntroductionDraft): void {
-  // Without a saved journal, the next save counts as one that must survive closing the page.
-  Object.assign(getSaveState(run), { introduction, savedJournal: null })
+  const saveState = getSaveState(run)
+  const introductionVersion = addEdit(
+    saveState.introductionVersion,
+    Math.max(Date.now(), saveState.savedAt + 1),
+  )
+  Object.assign(saveState, { introduction, introductionVersion, savedJournal: null })
   saveOpenScenario(run)
 }
 
@@ -108,7 +115,7 @@ export function openScenario(run: Run, scenario: Scenario, link: string | null =
     id: createRandomId(),
     link,
     originalJson: serializeScenarioCompact(scenario),
-    introduction: undefined,
+    ...NOTHING_SAVED,
   })
 }
 
@@ -130,14 +137,13 @@ function replaceScenario(
   run: Run,
   scenario: Scenario,
   edits: EditHistory | null,
-  identity: Pick<SaveState, 'id' | 'link' | 'originalJson' | 'introduction'>,
+  identity: Omit<SaveState, 'conflictCopyId' | 'savedAt'>,
 ): Promise<void> {
   setToast(null)
   const isLeaving = identity.id !== getOpenScenarioId(run)
   saveOpenScenario(run, isLeaving)
   const saveState = Object.assign(getSaveState(run), identity)
   saveState.conflictCopyId = createRandomId()
-  saveState.savedJournal = null
   // An edited scenario no longer matches its link, so the link is left out of the address bar.
   pushScenarioHistoryEntry(identity.id, edits === null ? identity.link : null)
   const displayed = run.open(scenario, edits)
@@ -170,12 +176,19 @@ export function openSavedScenario(
   }
   // Only a copy from sessionStorage has these fields. A scenario from the repository always counts as edited.
   // `strayed` is the stored name of `replayMismatchWarning`.
-  const defaults = { edited: true, playing: false, strayed: null }
-  const { edited, playing, strayed: savedWarning } = { ...defaults, ...saved }
+  const defaults = { edited: true, playing: false, strayed: null, isStored: !('edited' in saved) }
+  const { edited, playing, strayed: savedWarning, isStored } = { ...defaults, ...saved }
   const { id, link, journal, introduction } = saved
   const { edits } = parsed
   const [originalJson = ''] = journal.split('\n', 1)
-  void replaceScenario(run, edits.scenario, edited ? edits : null, { id, link, originalJson, introduction })
+  void replaceScenario(run, edits.scenario, edited ? edits : null, {
+    id,
+    link,
+    originalJson,
+    savedJournal: isStored ? serializeEditJournal(originalJson, edits.operations) : null,
+    introduction,
+    introductionVersion: getIntroductionVersion(saved),
+  })
   const engine = saved.engine ?? edits.scenario.engine
   const olderEngineNotice = describeOlderEngine({ ...edits.scenario, engine }) || null
   setPlaying(run, playing)
@@ -191,7 +204,7 @@ export function openSavedScenario(
 export function saveOpenScenario(run: Run, isLeaving = false): void {
   const saveState = getSaveState(run)
   const { scenario, operations, isEdited, replayMismatchWarning } = run.state.getState()
-  const { id, link, originalJson, introduction } = saveState
+  const { id, link, originalJson, introduction, introductionVersion } = saveState
   saveState.savedAt = Math.max(Date.now(), saveState.savedAt + 1)
   const record: SavedScenario = {
     id,
@@ -206,13 +219,14 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
     // Saving the current engine version means that reopening shows no warning about an older engine. So while
     // a warning is showing, save the scenario's own version instead.
     engine: replayMismatchWarning === null ? ENGINE_VERSION : scenario.engine,
-    ...(introduction && { introduction }),
+    ...(introduction && { introduction, introductionVersion }),
   }
   saveScenarioToSessionStorage({
     ...record,
     edited: isEdited,
     playing: isPlayingOn(run), // Playing continuously, not just stepping.
     strayed: replayMismatchWarning,
+    isStored: record.journal === saveState.savedJournal && !scenarioRepository.hasUnsaved,
   })
   if (isEdited || introduction) saveToRepository(run, record)
 }
@@ -221,18 +235,21 @@ export function saveOpenScenario(run: Run, isLeaving = false): void {
 function saveToRepository(run: Run, record: SavedScenario): void {
   const saveState = getSaveState(run)
   const { id, savedAt, view, journal, left: isLeaving } = record
-  if (isLeaving) safeLocalStorage.remove(LAST_SCENARIO_STORAGE_KEY)
-  else safeLocalStorage.set(LAST_SCENARIO_STORAGE_KEY, JSON.stringify({ id, savedAt, view }))
+  if (isLeaving) lastScenario.remove()
+  else lastScenario.set({ id, savedAt, view })
   // With `hasEdits`, the repository makes sure that the save survives even if the page closes right now. That
   // is needed for a new edit and for leaving the scenario, but not for a new playback position.
-  const mustSurviveClosing = isLeaving || journal !== saveState.savedJournal
+  const isUpdate = journal === saveState.savedJournal
   saveState.savedJournal = journal
-  const saving = scenarioRepository.save(record, saveState.conflictCopyId, { hasEdits: mustSurviveClosing })
+  const saving = scenarioRepository.save(record, saveState.conflictCopyId, {
+    hasEdits: isLeaving || !isUpdate,
+    isUpdate,
+  })
   void warnIfSaveFails(id, saving).then((result) => onSaved(run, record, result))
 }
 
 /** After a conflict with another tab, continues under the copy's ID. Confirms saving a scenario that was left. */
-function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveResult): void {
+function onSaved(run: Run, record: SavedScenario, { id, problem, isDeleted }: DocumentSaveResult): void {
   const saveState = getSaveState(run)
   const wasSavedAsCopy = id !== record.id
   const isStillOpen = saveState.id === record.id
@@ -246,7 +263,7 @@ function onSaved(run: Run, record: SavedScenario, { id, problem }: DocumentSaveR
       ),
     )
   }
-  if (problem === null && record.left) void trackWork(notifySaved(run, { ...record, id }))
+  if (problem === null && !isDeleted && record.left) void trackWork(notifySaved(run, { ...record, id }))
 }
 
 async function notifySaved(run: Run, saved: SavedScenario): Promise<void> {

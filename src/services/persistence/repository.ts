@@ -1,4 +1,5 @@
-import { createSafeStorage } from '../storage/safe-storage.ts'
+import { type Fields, toFields } from '../storage/merges.ts'
+import { declareStored, type StoredValue } from '../storage/stored-value.ts'
 import {
   IndexedDbStore,
   SAVE_TIME_INDEX_NAME,
@@ -19,8 +20,11 @@ export interface StoredRecord {
 /** The functions that a repository uses to validate its records and compare their versions. */
 interface Schema<T> {
   readonly isValid: (value: unknown) => value is T
-  /** Whether `record` contains every edit of `other`, so that it can replace it. True for equal records. */
-  readonly supersedes: (record: T, other: T) => boolean
+  /**
+   * Returns a record with the edits of both, or `null` if they conflict. That is `record` itself if it has them all,
+   * and otherwise `other` itself if that does.
+   */
+  readonly merge: (record: T, other: T) => T | null
 }
 
 /** A record that is damaged or from a newer version of the program. It is never overwritten. */
@@ -48,11 +52,13 @@ export interface DocumentSaveResult {
   readonly id: string
   /** Why the database rejected the save, or `null` on success. */
   readonly problem: StorageProblem | null
+  /** Set if there was nothing to update, because the record has been deleted. */
+  readonly isDeleted?: true
 }
 
 /** An entry of the write-ahead log: a record that IndexedDB may not have committed yet. */
 interface PendingWrite<T> {
-  /** The entry's key in localStorage. */
+  /** The entry's ID in the log. */
   readonly key: string
   readonly record: T
   /** The ID to save the record under if it conflicts with the stored one. */
@@ -84,29 +90,26 @@ const LOOKUP_TIMEOUT_MS = 500
 export class DocumentRepository<T extends StoredRecord> {
   private readonly database: IndexedDbStore
   private readonly schema: Schema<T>
-  private readonly log = createSafeStorage(() => localStorage)
-  /** The start of the keys of this repository's log entries, from all tabs. */
-  private readonly logKeyPrefix: string
-  /** The start of the keys that this tab writes. The record's ID follows it. */
-  private readonly tabKeyPrefix: string
+  private readonly log: StoredValue<Fields>
+  /** The start of the IDs of this tab's log entries. The record's ID follows it. */
+  private readonly tabKeyPrefix = `${createRandomId()}.`
   /** The records deleted by `remove`, by ID, kept so that `restore` can bring them back. */
   private readonly removed = new Map<string, Removal<T>>()
 
   constructor(name: string, schema: Schema<T>) {
     this.database = new IndexedDbStore(name)
     this.schema = schema
-    this.logKeyPrefix = `${name}.pending.`
-    this.tabKeyPrefix = `${this.logKeyPrefix}${createRandomId()}.`
+    this.log = declareStored({ key: `${name}.pending.`, parse: toFields })
   }
 
   /** Whether this page has edits that the database has not committed. */
   get hasUnsaved(): boolean {
-    return this.log.keys().some((key) => key.startsWith(this.tabKeyPrefix))
+    return this.log.listIds().some((key) => key.startsWith(this.tabKeyPrefix))
   }
 
   /** Whether a `storage` event means that another tab has committed a change and removed its log entry. */
   isCommitEvent({ key, newValue }: StorageEvent): boolean {
-    return key?.startsWith(this.logKeyPrefix) === true && newValue === null
+    return key?.startsWith(this.log.key) === true && newValue === null
   }
 
   /**
@@ -114,11 +117,19 @@ export class DocumentRepository<T extends StoredRecord> {
    * @param copyId The ID under which to save a copy if another tab has made conflicting edits.
    * @param options.hasEdits Whether to put the record in the write-ahead log too. Pass `false` if losing the
    * update would be harmless.
+   * @param options.isUpdate Whether all of the record's edits have been saved before. It then does not come back if
+   * another tab has deleted it.
    */
-  save(record: T, copyId: string, { hasEdits: shouldLog = true } = {}): Promise<DocumentSaveResult> {
+  save(
+    record: T,
+    copyId: string,
+    { hasEdits: shouldLog = true, isUpdate = false } = {},
+  ): Promise<DocumentSaveResult> {
+    if (isUpdate && !this.readLog().some((pending) => pending.record.id === record.id))
+      return this.commit(record, copyId, true)
     const key = this.tabKeyPrefix + record.id
     if (shouldLog) {
-      const isLogged = this.log.set(key, JSON.stringify({ record, copyId }))
+      const isLogged = this.log.set({ record, copyId }, key)
       if (isLogged) this.trimLog(record, key)
     }
     return this.commit(record, copyId)
@@ -212,33 +223,26 @@ export class DocumentRepository<T extends StoredRecord> {
    * Writes a record to IndexedDB, as a copy if it conflicts with the stored one. Any tab can safely repeat
    * the write.
    */
-  private async commit(record: T, copyId: string): Promise<DocumentSaveResult> {
+  private async commit(record: T, copyId: string, isUpdate = false): Promise<DocumentSaveResult> {
     try {
       const id = await this.database.transact('readwrite', async (store) => {
         // Try the record's own ID, then that of its copy, and then random ones.
-        let candidateId = record.id
-        for (;;) {
-          const comparison = this.classifyStored(await store.get(candidateId), record)
-          if (comparison === 'replaceable') await store.put({ ...record, id: candidateId })
-          // A `newer` stored record already has all of this record's edits, so nothing needs to be written.
-          if (comparison !== 'conflicting') return candidateId
-          candidateId = candidateId === record.id ? copyId : createRandomId()
+        for (let id = record.id; ; id = id === record.id ? copyId : createRandomId()) {
+          const stored: unknown = await store.get(id)
+          if (stored === undefined && isUpdate) return null
+          const merged =
+            stored === undefined ? record : this.schema.isValid(stored) && this.schema.merge(record, stored)
+          if (!merged) continue
+          if (merged !== stored) await store.put({ ...merged, id })
+          return id
         }
       })
+      if (id === null) return { id: record.id, problem: null, isDeleted: true }
       this.trimLog(record)
       return { id, problem: null }
     } catch (error) {
       return { id: record.id, problem: toStorageProblem(error) }
     }
-  }
-
-  /** Compares what the database holds under an ID, if anything, with a record that is to be saved there. */
-  private classifyStored(stored: unknown, record: T): 'replaceable' | 'newer' | 'conflicting' {
-    const { isValid, supersedes } = this.schema
-    if (stored === undefined) return 'replaceable'
-    if (!isValid(stored)) return 'conflicting'
-    if (supersedes(record, stored)) return 'replaceable'
-    return supersedes(stored, record) ? 'newer' : 'conflicting'
   }
 
   /**
@@ -257,7 +261,7 @@ export class DocumentRepository<T extends StoredRecord> {
     return matchInLog === null ? result : withTimeout(result, LOOKUP_TIMEOUT_MS, () => matchInLog)
   }
 
-  /** Validates values from the database, and overlays the log's records that they do not supersede. */
+  /** Validates values from the database, and merges the log's records into them. */
   private withPending(storedValues: readonly unknown[]): Omit<StoredDocumentListing<T>, 'isPartial'> {
     const records = new Map<string, T>()
     const unreadable: UnreadableStoredRecord[] = []
@@ -267,7 +271,7 @@ export class DocumentRepository<T extends StoredRecord> {
     }
     for (const { record } of this.readLog()) {
       const stored = records.get(record.id)
-      if (stored === undefined || !this.schema.supersedes(stored, record)) records.set(record.id, record)
+      records.set(record.id, (stored && this.schema.merge(stored, record)) ?? record)
     }
     return { records: [...records.values()].sort((a, b) => b.savedAt - a.savedAt), unreadable }
   }
@@ -277,25 +281,21 @@ export class DocumentRepository<T extends StoredRecord> {
     for (const { record, copyId } of this.readLog()) void this.commit(record, copyId)
   }
 
-  /** Removes the log entries that `saved` supersedes, except the one under `exceptKey`. */
+  /** Removes the log entries whose edits `saved` has, except the one under `exceptKey`. */
   private trimLog(saved: T, exceptKey?: string): void {
     for (const { key, record } of this.readLog(exceptKey))
-      if (record.id === saved.id && this.schema.supersedes(saved, record)) this.log.remove(key)
+      if (record.id === saved.id && this.schema.merge(saved, record) === saved) this.log.remove(key)
   }
 
   /** Lists the readable entries of the write-ahead log, from all tabs, oldest first. */
   private readLog(exceptKey?: string): PendingWrite<T>[] {
     return this.log
-      .keys()
-      .filter((key) => key.startsWith(this.logKeyPrefix) && key !== exceptKey)
+      .listIds()
+      .filter((key) => key !== exceptKey)
       .flatMap((key) => {
-        try {
-          const { record, copyId } = JSON.parse(this.log.get(key) ?? '')
-          const isValid = this.schema.isValid(record) && typeof copyId === 'string' && copyId !== record.id
-          return isValid ? [{ key, record, copyId }] : []
-        } catch {
-          return []
-        }
+        const { record, copyId } = this.log.get(key)
+        const isValid = this.schema.isValid(record) && typeof copyId === 'string' && copyId !== record.id
+        return isValid ? [{ key, record, copyId }] : []
       })
       .sort((a, b) => a.record.savedAt - b.record.savedAt)
   }

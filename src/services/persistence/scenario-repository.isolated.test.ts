@@ -112,7 +112,8 @@ describe('a rejected save', () => {
       extra: () => undefined,
     } as unknown as SavedScenario
     expect((await save(unclonable)).problem).toBe('forbidden')
-    expect((await new ScenarioRepository().find('a'))?.journal).toBe('open')
+    const stored = await new IndexedDbStore('whitewater').transact('readonly', (store) => store.get('a'))
+    expect(stored.journal).toBe('open')
     expect(await save(createRecord('a', 'open\ncrash'))).toEqual({ id: 'a', problem: null })
     expect(repository.hasUnsaved).toBe(false)
   })

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { MAX_SERVERS } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/base/json.ts'
 import { type Encoded, encodeBookmark } from '#core/scenario/bookmark-codec.ts'
@@ -5,6 +6,7 @@ import { MAX_SCENARIO_NAME_LENGTH, type Scenario, type ScenarioViewState } from 
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import { upgradeJournal } from '../compatibility/journals.ts'
 import { DocumentRepository } from './repository.ts'
+import { isNumberRecord, pickNewer, type VersionVector } from './version-vector.ts'
 
 /** What the user has entered under Share to introduce a run's links. */
 export interface LinkIntroductionDraft {
@@ -38,6 +40,8 @@ export interface SavedScenario {
   readonly engine?: number
   /** Missing unless the user has entered one. */
   readonly introduction?: LinkIntroductionDraft | undefined
+  /** Missing up to version 2.0. Read it with `getIntroductionVersion`. */
+  readonly introductionVersion?: VersionVector | undefined
 }
 
 /**
@@ -59,7 +63,7 @@ export const serializeScenarioCompact = (scenario: Scenario): string =>
 /** Stores edited scenarios in IndexedDB, comparing their journals to detect conflicts between tabs. */
 export class ScenarioRepository extends DocumentRepository<SavedScenario> {
   constructor() {
-    super('whitewater', { isValid: isSavedScenario, supersedes })
+    super('whitewater', { isValid: isSavedScenario, merge: mergeScenarios })
   }
 
   /** Returns the most recently saved scenario, or `null` if there is none or the user switched away from it. */
@@ -69,21 +73,32 @@ export class ScenarioRepository extends DocumentRepository<SavedScenario> {
   }
 }
 
-/** Whether `saved` has every edit of `other`. If they have the same edits, the later save wins. */
-function supersedes(saved: SavedScenario, other: SavedScenario): boolean {
-  const journal = upgradeJournal(saved.journal)
-  const otherJournal = upgradeJournal(other.journal)
-  return journal === otherJournal ? saved.savedAt >= other.savedAt : journal.startsWith(otherJournal)
+/** Returns the edits that a scenario's introduction has had. One without a version counts as a single edit. */
+export const getIntroductionVersion = ({
+  introduction,
+  introductionVersion,
+}: Pick<SavedScenario, 'introduction' | 'introductionVersion'>): VersionVector =>
+  introductionVersion ?? (introduction ? { unknown: 1 } : {})
+
+/** Takes the run and the introduction each from the copy that has the other's edits to it. */
+function mergeScenarios(own: SavedScenario, other: SavedScenario): SavedScenario | null {
+  const [ownJournal, otherJournal] = [upgradeJournal(own.journal), upgradeJournal(other.journal)]
+  if (!ownJournal.startsWith(otherJournal) && !otherJournal.startsWith(ownJournal)) return null
+  // With the same edits, the later save has the position to restore.
+  const isOwnAhead = (ownJournal.length - otherJournal.length || own.savedAt - other.savedAt) >= 0
+  const [ahead, behind] = isOwnAhead ? [own, other] : [other, own]
+  const introduced = pickNewer(ahead, behind, getIntroductionVersion)
+  if (introduced === null) return dequal(own.introduction, other.introduction) ? ahead : null
+  const { introduction, introductionVersion } = introduced
+  return introduced === ahead ? ahead : { ...ahead, introduction, introductionVersion }
 }
 
-/**
- * Whether `saved`, such as a tab's own copy of a scenario, is behind the record `stored` in the repository,
- * which has all of its edits and more. False if `stored` is not a valid record.
- */
-export const isSavedScenarioOutdated = (saved: SavedScenario, stored: unknown): boolean =>
-  isSavedScenario(stored) &&
-  stored.journal.length > saved.journal.length &&
-  upgradeJournal(stored.journal).startsWith(upgradeJournal(saved.journal))
+/** Returns a tab's own copy of a scenario with the further edits that the repository has, or `null` if it has none. */
+export function catchUpScenario(own: SavedScenario, stored: SavedScenario): SavedScenario | null {
+  const withOwnPosition = { ...own, savedAt: stored.savedAt }
+  const merged = mergeScenarios(withOwnPosition, stored)
+  return merged === withOwnPosition ? null : merged
+}
 
 /** The latest time that a JavaScript `Date` can hold. */
 const MAX_DATE_MS = 8.64e15
@@ -91,7 +106,19 @@ const MAX_DATE_MS = 8.64e15
 /** Checks the shape of a stored scenario record, without parsing its journal. */
 export function isSavedScenario(value: unknown): value is SavedScenario {
   if (!isJsonObject(value)) return false
-  const { id, name, servers, acts, savedAt, link, left, view, journal, introduction } = value
+  const {
+    id,
+    name,
+    servers,
+    acts,
+    savedAt,
+    link,
+    left,
+    view,
+    journal,
+    introduction,
+    introductionVersion = {},
+  } = value
   return (
     [id, name, journal].every((part) => typeof part === 'string') &&
     (name as string).length <= MAX_SCENARIO_NAME_LENGTH &&
@@ -101,6 +128,7 @@ export function isSavedScenario(value: unknown): value is SavedScenario {
     (link === null || typeof link === 'string') &&
     typeof left === 'boolean' &&
     typeof view === 'object' &&
+    isNumberRecord(introductionVersion) &&
     (introduction === undefined || isIntroduction(introduction))
   )
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest'
-import { LAST_SCENARIO_STORAGE_KEY, shouldOpenDefaultScenario } from './startup.ts'
+import { shouldOpenDefaultScenario } from './startup.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -17,7 +17,7 @@ test.for([
   ['#/scenario/leader-crash', null, '', false, 'a scenario of the library'],
   ['#/board/112.11.1', null, '', false, 'a log board'],
   ['#/trace', null, '', false, 'the page for traces'],
-  ['', null, LAST_SCENARIO_STORAGE_KEY, false, 'work in progress'],
+  ['', null, 'whitewater.open', false, 'work in progress'],
   ['', { whitewater: 'a' }, '', false, 'a reload'],
   ['', { other: 'a' }, '', true, 'the state of another program'],
 ] as const)(

@@ -12,7 +12,7 @@ import {
   writeBrowserHistoryEntry,
 } from '../routing/navigation.ts'
 import { getScenarioLink } from '../routing/routes.ts'
-import { createSafeStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 import { isSavedScenario, type SavedScenario } from './scenario-repository.ts'
 
 /** A scenario and its playback state, kept in sessionStorage so that Back or a reload can restore them. */
@@ -21,11 +21,16 @@ export interface SessionStorageScenario extends SavedScenario {
   readonly playing: boolean
   /** The run's `replayMismatchWarning`. The field's name is part of the stored format. */
   readonly strayed: string | null
+  /** Whether the repository has had all of its edits. */
+  readonly isStored?: boolean
 }
 
-/** A sessionStorage wrapper that never throws, and falls back to memory if storage is blocked or full. */
-export const safeSessionStorage = createSafeStorage(() => sessionStorage)
-const KEY_PREFIX = 'whitewater.'
+/** The scenarios of this tab's history, by ID. */
+const tabScenarios = declareStored({
+  key: 'whitewater.',
+  isPerTab: true,
+  parse: (json) => (isSavedScenario(json) ? (json as SessionStorageScenario) : null),
+})
 
 /** The IDs of the scenarios that have had a browser history entry since the page loaded. */
 const idsInHistory = new Set<string>()
@@ -49,7 +54,7 @@ export function pushScenarioHistoryEntry(id: string, fragment: string | null): v
   if (currentId === id) return
   cancelNavigation()
   // If the current entry has no scenario for Back to restore, reuse it instead of adding one.
-  if (currentId === null || safeSessionStorage.get(KEY_PREFIX + currentId) === null)
+  if (currentId === null || tabScenarios.getText(currentId) === null)
     replaceScenarioHistoryEntry(id, fragment)
   else writeBrowserHistoryEntry('push', id, fragment ?? currentNonScenarioUrlFragment())
 }
@@ -60,34 +65,27 @@ export const currentNonScenarioUrlFragment = (): string =>
 
 /** Saves a scenario to sessionStorage for Back and reload, unless it has no browser history entry. */
 export function saveScenarioToSessionStorage(scenario: SessionStorageScenario): void {
-  if (idsInHistory.has(scenario.id))
-    safeSessionStorage.set(KEY_PREFIX + scenario.id, JSON.stringify(scenario))
+  if (idsInHistory.has(scenario.id)) tabScenarios.set(scenario, scenario.id)
 }
 
 /** Reads a scenario from sessionStorage. Returns `null` if it is missing or invalid. */
-export function loadScenarioFromSessionStorage(id: string): SessionStorageScenario | null {
-  try {
-    const stored: unknown = JSON.parse(safeSessionStorage.get(KEY_PREFIX + id) ?? 'null')
-    return isSavedScenario(stored) ? (stored as SessionStorageScenario) : null
-  } catch {
-    return null
-  }
-}
+export const loadScenarioFromSessionStorage = (id: string): SessionStorageScenario | null =>
+  tabScenarios.get(id)
 
 /** Removes a scenario from sessionStorage, so that Back cannot restore it. */
-export const removeScenarioFromSessionStorage = (id: string): void =>
-  safeSessionStorage.remove(KEY_PREFIX + id)
+export const removeScenarioFromSessionStorage = (id: string): void => tabScenarios.remove(id)
 
 /** Restores the playback speed that was last chosen in this tab, and remembers later choices. */
 export function keepSpeedInTab({ state }: Run): void {
-  const restore = (key: string, rates: readonly number[]) =>
-    rates.find((rate) => `${rate}` === safeSessionStorage.get(KEY_PREFIX + key))
-  state.setState({
-    autoRate: restore('autoRate', AUTO_RATES) ?? 1,
-    constantRate: restore('constantRate', CONSTANT_RATES) ?? null,
-  })
-  state.subscribe((current, before) => {
-    for (const key of ['autoRate', 'constantRate'] as const)
-      if (current[key] !== before[key]) safeSessionStorage.set(KEY_PREFIX + key, `${current[key]}`)
-  })
+  for (const [name, rates] of [
+    ['autoRate', AUTO_RATES],
+    ['constantRate', CONSTANT_RATES],
+  ] as const) {
+    const stored = declareStored({ key: `whitewater.${name}`, isPerTab: true })
+    const rate = rates.find((other) => `${other}` === stored.get())
+    state.setState({ [name]: rate ?? (name === 'autoRate' ? 1 : null) })
+    state.subscribe((current, before) => {
+      if (current[name] !== before[name]) stored.set(`${current[name]}`)
+    })
+  }
 }

@@ -6,7 +6,7 @@
 
 import { trackWork } from '#engine/client/pending-work.ts'
 import { goBack, pushEntry, readEntry, replaceEntry } from '../storage/history-entry.ts'
-import { createSafeStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 import {
   activeComparison,
   closeDialog,
@@ -46,10 +46,13 @@ const PRESENTED_PAGES: readonly Route['kind'][] = [
 ]
 /** How long to wait for `goBack()`. A browser may drop it silently if the page navigates meanwhile. */
 const BACK_TIMEOUT_MS = 1000
-/** Followed by a `pair`, the sessionStorage key of whichever of its two entries was written last. */
-const LATEST_ENTRY_KEY = 'whitewater.history-entry.'
 
-const storage = createSafeStorage(() => sessionStorage)
+/** For each `pair`, whichever of its two entries was written last. */
+const latestEntries = declareStored({
+  key: 'whitewater.history-entry.',
+  isPerTab: true,
+  parse: (json) => json as Entry | null,
+})
 /** The entry that was current before a `popstate` event, which the browser does not tell. */
 let current: Entry
 /** Set while this module's own `goBack()` is under way. */
@@ -106,7 +109,7 @@ function getCoveringDialog(): NonNullable<DialogId> | undefined {
 function onEntryChange(): void {
   current = readEntry()
   const pair = current.state?.pair
-  if (pair !== undefined) storage.set(LATEST_ENTRY_KEY + pair, JSON.stringify(current))
+  if (pair !== undefined) latestEntries.set(current, `${pair}`)
   scheduleUpdate()
 }
 
@@ -151,7 +154,7 @@ function leaveOverlayEntry(): void {
 /** Brings an entry of a pair up to date. Returns true if the page stays, and at most its overlay changes. */
 function handlePopState(): boolean {
   const { pair, overlay }: NonNullable<Entry['state']> = readEntry().state ?? {}
-  const latest = storage.getJson(LATEST_ENTRY_KEY + pair) as Entry | null
+  const latest = latestEntries.get(`${pair}`)
   if (!latest) return false
   replaceEntry({ href: latest.href, state: { ...latest.state, overlay } }, { isUrgent: true })
   const isWithinPair = pair === current.state?.pair && overlay !== current.state?.overlay

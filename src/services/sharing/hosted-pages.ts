@@ -9,14 +9,13 @@ import { createStore } from 'zustand/vanilla'
 import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { Hasher } from '#core/base/hash.ts'
-import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findSavedLesson } from '../lessons/saved-lessons.ts'
 import { webPageHasNotes } from '../lessons/web-page-lessons.ts'
 import { PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'
 import { lessonUrlFragment } from '../routing/routes.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
 import { buildUrlAt, getLinkReach, type UrlOptions } from './public-address.ts'
+import { pageAddresses, pageContents } from './stored-values.ts'
 
 /** A saved web page of a lesson, at an address that others can reach. */
 export interface HostedPage {
@@ -42,9 +41,6 @@ interface PageContents {
   readonly formerStepKeys: readonly string[]
   readonly hasNotes: boolean
 }
-
-const addressKey = (savedId: string) => `whitewater.page-address.${savedId}`
-const contentsKey = (savedId: string) => `whitewater.page-contents.${savedId}`
 
 /**
  * A counter to subscribe to. It increases whenever the result of `findHostedPage` may have changed, in this
@@ -136,7 +132,7 @@ export const buildPageUrl = (
 
 /** Returns the address that the user has entered for a saved lesson's web page, or an empty string. */
 export function loadPageAddress(savedId: string): string {
-  const address = safeLocalStorage.get(addressKey(savedId)) ?? ''
+  const address = pageAddresses.get(savedId) ?? ''
   // The host must start like a name or an IPv4 address, or with the `[` of an IPv6 address.
   return /^https?:\/\/[\w[]/.test(address) ? address : ''
 }
@@ -147,8 +143,8 @@ export function loadPageAddress(savedId: string): string {
  * @param address A result of `parsePageAddress`, or empty to remove it.
  */
 export function setPageAddress(savedId: string, address: string): void {
-  if (address === '') safeLocalStorage.remove(addressKey(savedId))
-  else safeLocalStorage.set(addressKey(savedId), address)
+  if (address === '') pageAddresses.remove(savedId)
+  else pageAddresses.set(address, savedId)
   notifyChange()
 }
 
@@ -164,13 +160,12 @@ export function recordSavedPage(
     formerStepKeys: listPublishedSteps(savedId).filter((key) => !stepKeys.includes(key)),
     hasNotes,
   }
-  safeLocalStorage.set(contentsKey(savedId), JSON.stringify(contents))
+  pageContents.set({ ...contents }, savedId)
   notifyChange()
 }
 
 function loadPageContents(savedId: string): PageContents | null {
-  const stored = safeLocalStorage.getJson(contentsKey(savedId))
-  const { hash, stepKeys, formerStepKeys = [], hasNotes } = isJsonObject(stored) ? stored : {}
+  const { hash, stepKeys, formerStepKeys = [], hasNotes } = pageContents.get(savedId)
   const isValid = typeof hash === 'number' && isStringList(stepKeys) && isStringList(formerStepKeys)
   return isValid ? { hash, stepKeys, formerStepKeys, hasNotes: hasNotes === true } : null
 }

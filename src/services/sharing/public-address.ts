@@ -4,7 +4,7 @@
 
 import { createStore } from 'zustand/vanilla'
 import { getPageDocument, PAGE_URL_FRAGMENT, shortenPageFragment } from '../routing/page-document.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 import { LANGUAGE_PARAMETER } from '../ui-state/language.ts'
 import { isLocalAddress } from './local-address.ts'
 import { removeTrackingParameters } from './tracking-parameters.ts'
@@ -16,7 +16,8 @@ declare global {
   }
 }
 
-const HOSTED_ADDRESS_KEY = 'whitewater.hosted-address'
+/** It is not backed up, because no file may set where links lead. */
+const hostedAddress = declareStored({ key: 'whitewater.hosted-address' })
 
 /**
  * Returns the absolute URL of a fragment, for someone else to open. `getLinkReach` says where it leads; if
@@ -89,7 +90,7 @@ globalThis.addEventListener?.('storage', () => hostedAddressStore.setState(loadH
  * string overrides the default too. Anything but an HTTP or HTTPS address gives an empty string.
  */
 function loadHostedAddress(): string {
-  const address = safeLocalStorage.get(HOSTED_ADDRESS_KEY) ?? import.meta.env.WHITEWATER_ADDRESS ?? ''
+  const address = hostedAddress.get() ?? import.meta.env.WHITEWATER_ADDRESS ?? ''
   return /^https?:\/\/[\w[]/.test(address) ? address : ''
 }
 
@@ -99,6 +100,6 @@ function loadHostedAddress(): string {
  * @param address A result of `parseHostedAddress`, or empty to remove it.
  */
 export function setHostedAddress(address: string): void {
-  safeLocalStorage.set(HOSTED_ADDRESS_KEY, address)
+  hostedAddress.set(address)
   hostedAddressStore.setState(address)
 }

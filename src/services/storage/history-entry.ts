@@ -1,11 +1,10 @@
+import { declareStored } from './stored-value.ts'
 // The only code that writes to the browser's history. Browsers limit such writes: WebKit throws after 100 in 30 s,
 // Firefox also throws, and Chromium ignores them. So a write that comes too fast, or is refused, waits, and
 // `readEntry` answers as if it had happened.
 //
 // What waits is kept in sessionStorage, under the `stamp` that each write leaves in an entry's state. It therefore
 // applies only to its own entry, and still does when a reload or Forward returns there.
-
-import { createSafeStorage } from './safe-storage.ts'
 
 /** An entry of the browser's history. */
 export interface HistoryEntry {
@@ -17,9 +16,13 @@ export interface HistoryEntry {
 /** After a burst, writes keep this distance. That makes 80 in 30 s, which leaves room for those that cannot wait. */
 const WRITE_INTERVAL_MS = 600
 const BURST_WRITES = 30
-const KEY_PREFIX = 'whitewater.unwritten.'
 
-const storage = createSafeStorage(() => sessionStorage)
+/** What the browser's current entry should hold, followed by any entries that are yet to be pushed. */
+const unwritten = declareStored({
+  key: 'whitewater.unwritten.',
+  isPerTab: true,
+  parse: (json) => json as readonly HistoryEntry[] | null,
+})
 /** The time at which a full burst is allowed again. Each write postpones it. */
 let restedAt = 0
 /** Set while a write waits. */
@@ -30,12 +33,11 @@ let writtenKey: string | undefined
 let unstampedKey: string | undefined
 
 const getStamp = (): number | undefined => globalThis.history?.state?.stamp
-const getKey = (): string => `${KEY_PREFIX}${getStamp()} ${globalThis.location?.href}`
+const getKey = (): string => `${getStamp()} ${globalThis.location?.href}`
 
-/** Returns what the browser's current entry should hold, followed by any entries that are yet to be pushed. */
-const readUnwritten = () => storage.getJson(getKey()) as HistoryEntry[] | null
+const readUnwritten = () => unwritten.get(getKey())
 
-const listEntries = (): HistoryEntry[] =>
+const listEntries = (): readonly HistoryEntry[] =>
   readUnwritten() ?? [{ href: location.href, state: globalThis.history?.state }]
 
 /** Returns the current entry, with every write so far. Use it instead of `location.hash` and `history.state`. */
@@ -92,7 +94,7 @@ export function notePageStart(): void {
 
 /** Call it first on `popstate`. */
 export function noteArrival(): void {
-  if (unstampedKey !== undefined && unstampedKey !== getKey()) storage.remove(unstampedKey)
+  if (unstampedKey !== undefined && unstampedKey !== getKey()) unwritten.remove(unstampedKey)
   flushEntries()
 }
 
@@ -105,15 +107,15 @@ function write(entries: readonly HistoryEntry[]): boolean {
       writeLater(entries.slice(Math.max(0, i - 1)))
       return false
     }
-    if (writtenKey !== undefined) storage.remove(writtenKey)
-    if (!isStamped) storage.remove(key)
+    if (writtenKey !== undefined) unwritten.remove(writtenKey)
+    if (!isStamped) unwritten.remove(key)
     writtenKey = isStamped && i === 0 ? key : undefined
   }
   return true
 }
 
 function writeLater(entries: readonly HistoryEntry[]): void {
-  storage.set(getKey(), JSON.stringify(entries))
+  unwritten.set(entries, getKey())
   if (getStamp() === undefined) unstampedKey = getKey()
   timer ??= setTimeout(flushEntries, WRITE_INTERVAL_MS)
 }

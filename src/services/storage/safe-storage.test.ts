@@ -31,7 +31,7 @@ test('while storage is full, the latest value hides the stored one', () => {
   tab.set('a', '1')
   quota.isFull = true
   expect([tab.set('a', '2'), tab.set('a', '3')]).toEqual([false, false])
-  expect([tab.get('a'), tab.getJson('a'), tab.keys()]).toEqual(['3', 3, ['a']])
+  expect([tab.get('a'), tab.hasUnsaved(), tab.keys()]).toEqual(['3', true, ['a']])
   expect(otherTab.get('a')).toBe('1')
 })
 

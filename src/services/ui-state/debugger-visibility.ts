@@ -1,15 +1,15 @@
 import { createStore } from 'zustand/vanilla'
 import type { Run } from '#engine/client/run/run.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 
-const STORAGE_KEY = 'whitewater.debugger'
+const stored = declareStored({ key: 'whitewater.debugger' })
 
 /**
  * Whether the debugger is open on each of the two pages. The simulator remembers the choice in localStorage.
  * The trace viewer always starts with it open, because it lists the problems of a trace there.
  */
 export const debuggerVisibilityStore = createStore(() => ({
-  simulation: safeLocalStorage.get(STORAGE_KEY) === 'open',
+  simulation: stored.get() === 'open',
   trace: true,
 }))
 
@@ -20,6 +20,6 @@ export const isDebuggerOpen = (run: Run, visibility = debuggerVisibilityStore.ge
 /** Opens or closes the debugger of the page that shows `run`. */
 export function setDebuggerOpen(run: Run, isOpen: boolean): void {
   if (!run.capabilities.canEdit) return debuggerVisibilityStore.setState({ trace: isOpen })
-  safeLocalStorage.set(STORAGE_KEY, isOpen ? 'open' : 'closed')
+  stored.set(isOpen ? 'open' : 'closed')
   debuggerVisibilityStore.setState({ simulation: isOpen })
 }

@@ -5,18 +5,15 @@
 import { type CatalogFile, type Language, matchLanguage } from '#content/locales/languages.ts'
 import { activateCatalog, activeCatalog, type Catalog } from '#core/i18n/translate.ts'
 import { readEntry, replaceEntry } from '../storage/history-entry.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 
-const LANGUAGE_KEY = 'whitewater.language'
+const storedLanguage = declareStored({ key: 'whitewater.language' })
 /** The query parameter that selects a language, as in `?lang=zh-CN`. */
 export const LANGUAGE_PARAMETER = 'lang'
 
 /** Returns the user's language: the one in the URL, else the saved one, else the browser's. */
 export function getPreferredLanguage(): Language {
-  const chosenTags = [
-    new URL(readEntry().href).searchParams.get(LANGUAGE_PARAMETER),
-    safeLocalStorage.get(LANGUAGE_KEY),
-  ]
+  const chosenTags = [new URL(readEntry().href).searchParams.get(LANGUAGE_PARAMETER), storedLanguage.get()]
   return matchLanguage([...chosenTags.filter((tag) => tag !== null), ...navigator.languages])
 }
 
@@ -76,7 +73,7 @@ const toChunkKey = (url: string): string => `.${url.slice(url.lastIndexOf('/'))}
 export function switchLanguage(locale: string): void {
   const url = new URL(readEntry().href)
   // If storage is blocked, put the choice in the URL, which is all that survives the reload.
-  const isSaved = safeLocalStorage.set(LANGUAGE_KEY, locale)
+  const isSaved = storedLanguage.set(locale)
   if (isSaved) url.searchParams.delete(LANGUAGE_PARAMETER)
   else url.searchParams.set(LANGUAGE_PARAMETER, locale)
   replaceEntry({ href: url.href }, { isUrgent: true })

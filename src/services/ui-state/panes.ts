@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 
 /** The panes that can be resized and collapsed. The ring takes the remaining space. */
 const PANE_IDS = ['state', 'side', 'timeline'] as const
@@ -16,30 +16,23 @@ export interface PanePreference {
 
 type PanePreferences = Readonly<Record<PaneId, PanePreference>>
 
-const STORAGE_KEY = 'whitewater.panes'
-
-/** Parses saved pane preferences. Ignores anything that is missing, damaged or out of range. */
-export function parsePanePreferences(text: string | null): PanePreferences {
+/** Validates saved pane preferences. Ignores anything that is missing, damaged or out of range. */
+export function parsePanePreferences(json: unknown): PanePreferences {
   const parse = (id: PaneId): PanePreference => {
-    // Do not leave the case of a first visit to the `catch` below. This runs while the main script is being
-    // evaluated, and an exception at that point would make Chromium parse the whole script again.
-    if (text === null) return {}
-    try {
-      const { isOpen, percent } = JSON.parse(text)[id]
-      return {
-        ...(typeof isOpen === 'boolean' && { isOpen }),
-        ...(typeof percent === 'number' && percent > 0 && percent < 100 && { percent }),
-      }
-    } catch {
-      return {}
+    const { isOpen, percent } = Object(Object(json)[id])
+    return {
+      ...(typeof isOpen === 'boolean' && { isOpen }),
+      ...(typeof percent === 'number' && percent > 0 && percent < 100 && { percent }),
     }
   }
   return { state: parse('state'), side: parse('side'), timeline: parse('timeline') }
 }
 
+const stored = declareStored({ key: 'whitewater.panes', parse: parsePanePreferences })
+
 /** The user's pane preferences, saved in localStorage. Open tabs do not follow each other's changes. */
-export const paneStore = createStore(() => parsePanePreferences(safeLocalStorage.get(STORAGE_KEY)))
-paneStore.subscribe((panes) => safeLocalStorage.set(STORAGE_KEY, JSON.stringify(panes)))
+export const paneStore = createStore(() => stored.get())
+paneStore.subscribe((panes) => stored.set(panes))
 
 /** Opens, collapses or resizes a pane, and remembers the choice. */
 export function updatePane(id: PaneId, change: PanePreference): void {

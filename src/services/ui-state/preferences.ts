@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
+import { declareStored } from '../storage/stored-value.ts'
 
 type Theme = 'system' | 'light' | 'dark'
 
@@ -11,8 +11,8 @@ interface Preferences {
   readonly singleKeys: boolean
 }
 
-const THEME_KEY = 'whitewater.theme'
-const SINGLE_KEYS_KEY = 'whitewater.single-keys'
+const storedTheme = declareStored({ key: 'whitewater.theme' })
+const storedSingleKeys = declareStored({ key: 'whitewater.single-keys' })
 
 /**
  * The user's theme and keyboard preferences, saved in localStorage and shared by all tabs. Holds defaults until
@@ -49,7 +49,7 @@ export function initPreferences(): void {
   preferencesStore.subscribe(syncTheme)
   addEventListener('storage', ({ key }) => {
     // Another tab has changed a preference or, if the key is `null`, has cleared the storage.
-    if (key === THEME_KEY || key === SINGLE_KEYS_KEY || key === null)
+    if (key === storedTheme.key || key === storedSingleKeys.key || key === null)
       preferencesStore.setState(loadPreferences())
   })
   preferencesStore.setState(loadPreferences())
@@ -59,16 +59,16 @@ function loadPreferences(): Pick<Preferences, 'theme' | 'singleKeys'> {
   // The site that shows an embed can choose its theme, with `?theme=dark`.
   const isEmbedded = 'embedded' in document.documentElement.dataset
   const embedTheme = isEmbedded ? new URLSearchParams(location.search).get('theme') : null
-  const choices = [embedTheme, safeLocalStorage.get(THEME_KEY)]
+  const choices = [embedTheme, storedTheme.get()]
   return {
     theme: choices.find((theme) => theme === 'light' || theme === 'dark') ?? 'system',
-    singleKeys: safeLocalStorage.get(SINGLE_KEYS_KEY) !== 'off',
+    singleKeys: storedSingleKeys.get() !== 'off',
   }
 }
 
 function setTheme(theme: Theme): void {
-  if (theme === 'system') safeLocalStorage.remove(THEME_KEY)
-  else safeLocalStorage.set(THEME_KEY, theme)
+  if (theme === 'system') storedTheme.remove()
+  else storedTheme.set(theme)
   preferencesStore.setState({ theme })
 }
 
@@ -81,7 +81,7 @@ export function toggleTheme(): void {
 
 /** Enables or disables single-character shortcuts (WCAG 2.1.4), and saves the choice. */
 export function setSingleKeyShortcuts(singleKeys: boolean): void {
-  if (singleKeys) safeLocalStorage.remove(SINGLE_KEYS_KEY)
-  else safeLocalStorage.set(SINGLE_KEYS_KEY, 'off')
+  if (singleKeys) storedSingleKeys.remove()
+  else storedSingleKeys.set('off')
   preferencesStore.setState({ singleKeys })
 }

@@ -5,4 +5,10 @@ export { MAX_PROGRAM_LENGTH } from './model/sandbox/program-error.ts'
 export type { ProgramVerdict } from './model/stages/check-program.ts'
 export { BUILD_RAFT_STAGES } from './model/stages/stages.ts'
 export { checkProgramInWorker } from './state/program-workers.ts'
-export { listEarlierPrograms, loadProgram, replaceProgram, saveProgramStage } from './state/saved-programs.ts'
+export {
+  listEarlierPrograms,
+  loadProgram,
+  PROGRAM_VALUES,
+  replaceProgram,
+  saveProgramStage,
+} from './state/saved-programs.ts'

@@ -1,14 +1,12 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
-import { isJsonObject } from '#core/base/json.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { replaceUrlFragment } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '#services/routing/routes.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
 import { type ClusterLogsParseResult, parseClusterLogs } from './model/notation/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './model/notation/board-url.ts'
+import { boardDraft, lastBoard } from './stored-values.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
 
@@ -52,11 +50,6 @@ interface State {
 /** Callback that receives the edited logs and the entry to select. Omit `selected` to keep the selection. */
 export type LogBoardChangeHandler = (board: LogBoardState, selected?: LogBoardCell | null) => void
 
-/** The localStorage key of the logs that were last edited, in the form that the URL uses. */
-const STORAGE_KEY = 'whitewater.board'
-/** The sessionStorage key of text that cannot be read yet. It is kept for a reload, with the URL where it was entered. */
-const DRAFT_KEY = 'whitewater.board-draft'
-
 /**
  * Holds the log board's state (logs, selected entry and undo stack) and mirrors the logs in the URL. A URL without logs
  * reopens the ones that were last edited.
@@ -66,7 +59,7 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   if (state.route !== route) setState(initialState(route))
   useEffect(() => {
     // If the logs came from storage, put them into the URL, because the QR code shares the URL.
-    const saved = route.logs === null ? safeLocalStorage.get(STORAGE_KEY) : null
+    const saved = route.logs === null ? lastBoard.get() : null
     if (saved !== null) replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${saved}`)
   }, [route])
   const { board, input, selected, undoStack } = state
@@ -74,8 +67,8 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const update = (next: Partial<State> & { readonly board: LogBoardState }) => {
     const logs = encodeClusterLogsForUrl(next.board)
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
-    if (next.board !== board) safeLocalStorage.set(STORAGE_KEY, logs)
-    safeSessionStorage.remove(DRAFT_KEY)
+    if (next.board !== board) lastBoard.set(logs)
+    boardDraft.remove()
     setState((previous) => ({ ...previous, input: null, ...next }))
   }
   const change: LogBoardChangeHandler = (next, cell = selected) => {
@@ -87,7 +80,7 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
     const input = { source, text, result }
     if (result.ok) update({ board: result.board, input, selected: null, undoStack: [...undoStack, board] })
     else {
-      safeSessionStorage.set(DRAFT_KEY, JSON.stringify({ url: location.href, text }))
+      boardDraft.set({ url: location.href, text })
       setState((previous) => ({ ...previous, input }))
     }
   }
@@ -109,9 +102,7 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
 
 /** Loads the logs from the URL, or else from storage. If they are invalid, shows the default example and the error. */
 function initialState(route: RouteOfKind<'board'>): State {
-  const decoded = decodeClusterLogsFromUrl(
-    route.logs ?? safeLocalStorage.get(STORAGE_KEY) ?? DEFAULT_EXAMPLE_LOGS,
-  )
+  const decoded = decodeClusterLogsFromUrl(route.logs ?? lastBoard.get() ?? DEFAULT_EXAMPLE_LOGS)
   const loaded = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   const input: LogBoardInput = loadDraft() ?? { source: 'link', text: null, result: decoded }
   return { route, input, board: loaded.ok ? loaded.board : [], selected: null, undoStack: [] }
@@ -119,8 +110,7 @@ function initialState(route: RouteOfKind<'board'>): State {
 
 /** Returns the unreadable text that was last entered at the current URL, or `null`. */
 function loadDraft(): LogBoardInput | null {
-  const draft = safeSessionStorage.getJson(DRAFT_KEY)
-  const { url, text } = isJsonObject(draft) ? draft : {}
+  const { url, text } = boardDraft.get()
   if (url !== location.href || typeof text !== 'string') return null
   return { source: 'typed', text, result: parseClusterLogs(text) }
 }

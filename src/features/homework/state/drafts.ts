@@ -1,38 +1,41 @@
 // Keeps the teacher's drafts in localStorage: the one that is being edited, and those that were set aside unfinished
-// when another was started.
+// when another was started, in this tab or another.
 
 import { dequal } from 'dequal'
-import { Hasher } from '#core/base/hash.ts'
 import { isJsonObject } from '#core/base/json.ts'
 import { upgradeAssignmentDraft } from '#services/compatibility/assignment-draft.ts'
-import { askToKeepStorage } from '#services/storage/eviction.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { unite } from '#services/storage/merges.ts'
 import { hashLessonQuestions, isAssignmentDefinition, resolveAssignment } from '../data/assignment.ts'
 import { type AssignmentDraft, countItems, EMPTY_DRAFT } from '../data/draft.ts'
 import { loadSavedLinks } from './remember-link.ts'
+import { hashForKey, openDraft, setAsideDrafts } from './stored-values.ts'
 
-/** The key of a draft that was set aside adds a dot and a hash. */
-const DRAFT_KEY = 'whitewater.homework.draft'
+/** The hash of the draft that this tab has saved last, and goes on editing. */
+let editedHash: string | null = null
 
 /** Returns the assignment that the teacher last edited. */
-export const loadDraft = (): AssignmentDraft => readDraft(DRAFT_KEY)
+export const loadDraft = (): AssignmentDraft => readDraft(openDraft.get())
 
 /** Saves the assignment that the teacher is editing. Returns false if it is kept only in memory. */
 export function saveDraft(draft: AssignmentDraft): boolean {
-  askToKeepStorage()
-  return safeLocalStorage.set(DRAFT_KEY, JSON.stringify(draft))
+  // Another tab may have set the version before this one aside.
+  if (editedHash !== null) setAsideDrafts.remove(editedHash)
+  editedHash = hashForKey(draft)
+  return openDraft.set({ ...draft })
 }
 
 /** Lists the drafts that were set aside. It forgets those that a saved link has in full, including what counts. */
 export async function listSetAsideDrafts(): Promise<AssignmentDraft[]> {
-  for (const key of listSetAsideKeys()) {
-    const assignment = resolveAssignment(readDraft(key))
+  for (const id of setAsideDrafts.listIds()) {
+    const assignment = resolveAssignment(readSetAside(id))
     const links = await loadSavedLinks(assignment)
     if (links.some(({ link }) => hashLessonQuestions(link) === hashLessonQuestions(assignment)))
-      safeLocalStorage.remove(key)
+      setAsideDrafts.remove(id)
   }
-  return listSetAsideKeys()
-    .map(readDraft)
+  // A backup may have added a copy of the open draft.
+  const open = readDraft(openDraft.fromText(openDraft.getText()))
+  return unite([[open], setAsideDrafts.listIds().map(readSetAside)], hashForKey)
+    .slice(1)
     .filter((draft) => countItems(draft) > 0)
 }
 
@@ -42,18 +45,16 @@ export async function listSetAsideDrafts(): Promise<AssignmentDraft[]> {
  */
 export function setStoredDraftAside(resumed?: AssignmentDraft): void {
   const stored = loadDraft()
-  const json = JSON.stringify(stored)
-  if (countItems(stored) > 0)
-    safeLocalStorage.set(`${DRAFT_KEY}.${new Hasher().string(json).value().toString(36)}`, json)
-  for (const key of listSetAsideKeys()) if (dequal(readDraft(key), resumed)) safeLocalStorage.remove(key)
+  editedHash = null
+  if (countItems(stored) > 0) setAsideDrafts.set({ ...stored }, hashForKey(stored))
+  for (const id of setAsideDrafts.listIds()) if (dequal(readSetAside(id), resumed)) setAsideDrafts.remove(id)
 }
 
-const listSetAsideKeys = (): string[] =>
-  safeLocalStorage.keys().filter((key) => key.startsWith(`${DRAFT_KEY}.`))
+const readSetAside = (id: string): AssignmentDraft => readDraft(setAsideDrafts.get(id))
 
 /** Reads a draft, without any lessons that no longer exist. A missing or damaged one is empty. */
-function readDraft(key: string): AssignmentDraft {
-  const draft = upgradeAssignmentDraft(safeLocalStorage.getJson(key))
+function readDraft(stored: unknown): AssignmentDraft {
+  const draft = upgradeAssignmentDraft(stored)
   if (!isDraft(draft)) return EMPTY_DRAFT
   // `lessons` lists only built-in lessons, so look up only those. The teacher's own stay in `draft.ownLessons`.
   const { lessons: builtInLessons } = resolveAssignment({ ...draft, ownLessons: [] })

@@ -2,11 +2,8 @@
 // has several if the teacher has changed what counts, and grading needs them all. The Teach page shows the list. This
 // file imports no lessons, so that page need not download them.
 
-import { Hasher } from '#core/base/hash.ts'
-import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
-import { askToKeepStorage } from '#services/storage/eviction.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { assignmentLinks, hashForKey } from './stored-values.ts'
 
 /** One link of an assignment that the teacher has handed out. */
 export interface SavedAssignment {
@@ -25,17 +22,10 @@ export interface SavedAssignment {
   readonly points: number
 }
 
-/**
- * Each link has its own key, so that tabs cannot overwrite each other's. The assignment's ID follows this prefix, and
- * then a dot and a hash. Keys from version 1.7 end after the ID.
- */
-const KEY_PREFIX = 'whitewater.assignment.'
-
-const listKeys = (): string[] => safeLocalStorage.keys().filter((key) => key.startsWith(KEY_PREFIX))
-
 /** Lists the links that this browser remembers, newest first. Damaged entries are left out. */
 export const listSavedAssignments = (): SavedAssignment[] =>
-  listKeys()
+  assignmentLinks
+    .listIds()
     .flatMap((key) => readAssignment(key) ?? [])
     .sort((a, b) => b.savedAt - a.savedAt)
     // A link can be under several keys, such as an earlier version's or one that a backup has added.
@@ -59,19 +49,17 @@ export function saveAssignment({
   itemCount,
   points,
 }: Omit<SavedAssignment, 'number' | 'summary'>): boolean {
-  askToKeepStorage()
-  const key = `${KEY_PREFIX}${id}.${new Hasher().string(link).value().toString(36)}`
-  return safeLocalStorage.set(key, JSON.stringify({ title, link, savedAt, itemCount, points }))
+  return assignmentLinks.set({ title, link, savedAt, itemCount, points }, `${id}.${hashForKey(link)}`)
 }
 
 /** Forgets a link, which keeps working. To undo this, pass it to `saveAssignment`. */
 export function removeSavedAssignment({ link }: SavedAssignment): void {
-  for (const key of listKeys()) if (readAssignment(key)?.link === link) safeLocalStorage.remove(key)
+  for (const key of assignmentLinks.listIds())
+    if (readAssignment(key)?.link === link) assignmentLinks.remove(key)
 }
 
 function readAssignment(key: string): SavedAssignment | null {
-  const stored = safeLocalStorage.getJson(key)
-  if (!isJsonObject(stored)) return null
+  const stored = assignmentLinks.get(key)
   const { title, link, savedAt, itemCount, points } = stored
   if (typeof title !== 'string' || typeof link !== 'string') return null
   if (typeof savedAt !== 'number' || typeof itemCount !== 'number' || typeof points !== 'number') return null
@@ -79,6 +67,6 @@ function readAssignment(key: string): SavedAssignment | null {
     '{itemCount, plural, one {# item} other {# items}} · {points, plural, one {# point} other {# points}}',
     { itemCount, points },
   )
-  const [id = ''] = key.slice(KEY_PREFIX.length).split('.')
+  const [id = ''] = key.split('.')
   return { id, title, link, savedAt, number: null, summary, itemCount, points }
 }

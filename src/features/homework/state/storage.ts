@@ -1,8 +1,6 @@
 // Keeps each student's work in localStorage, under keys of the form
 // `whitewater.homework.<assignment>.<question>.<student>`.
 
-import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import {
   loadProgram,
   MAX_PROGRAM_LENGTH,
@@ -22,9 +20,11 @@ import {
   type Submission,
 } from '../data/result-file.ts'
 import { getStudentKey, type Student } from '../data/student.ts'
+import { readWork, saveHomeworkAnswer, writeWork } from './homework-answer.ts'
+import { studentWork } from './stored-values.ts'
 
 /** Returns the start of the keys of all work on an assignment. */
-export const getKeyPrefix = ({ id }: Assignment): string => `whitewater.homework.${id}.`
+export const getKeyPrefix = ({ id }: Assignment): string => `${studentWork.key}${id}.`
 
 /**
  * Returns the localStorage key of a student's answer to a question or challenge. Each answer has its own key, so
@@ -36,7 +36,7 @@ export const getAnswerKey = (assignment: Assignment, student: Student, id: strin
 
 /** Reads everything that a student has submitted in this browser. Damaged entries count as unanswered. */
 export function loadSubmission(assignment: Assignment, student: Student): Submission {
-  const read = (id: string) => safeLocalStorage.getJson(getAnswerKey(assignment, student, id))
+  const read = (id: string) => readWork(getAnswerKey(assignment, student, id))
   const answers = readAnswers(assignment, student.name, (id) => read(id) ?? undefined).filter(isAnswerEntry)
   const scripts = assignment.challenges.flatMap((challenge) => {
     const script = read(challenge.id)
@@ -65,7 +65,7 @@ export function saveFirstAnswer(
   answer: readonly number[],
 ): void {
   const key = getAnswerKey(assignment, student, id)
-  if (!isAnswer(safeLocalStorage.getJson(key))) saveHomeworkAnswer(key, answer)
+  if (!isAnswer(readWork(key))) saveHomeworkAnswer(key, answer)
 }
 
 /** How far a student has read in a lesson, in this browser. Both are indexes of steps. */
@@ -82,7 +82,7 @@ export function loadReadingProgress(
   lessonId: string,
 ): ReadingProgress {
   const read = (field: keyof ReadingProgress) => {
-    const index = safeLocalStorage.getJson(getAnswerKey(assignment, student, `${field}-${lessonId}`))
+    const index = readWork(getAnswerKey(assignment, student, `${field}-${lessonId}`))
     return typeof index === 'number' ? Math.max(0, Math.floor(index)) : null
   }
   const furthest = read('furthest') ?? 0
@@ -103,7 +103,7 @@ export function saveSeenIndex(
     unskipped: index === unskipped + 1 ? index : unskipped,
   }
   for (const [field, value] of Object.entries(progress))
-    safeLocalStorage.set(getAnswerKey(assignment, student, `${field}-${lessonId}`), JSON.stringify(value))
+    writeWork(getAnswerKey(assignment, student, `${field}-${lessonId}`), value)
   return progress
 }
 
@@ -153,7 +153,7 @@ export function saveCheckedProgram(id: string, source: string, verdict: ProgramV
  * passed a stage, the editor's text is the one to grade. Returns `undefined` if there is neither.
  */
 function loadSubmittedProgram(id: string): SubmittedProgram | undefined {
-  const best = safeLocalStorage.getJson(id)
+  const best = readWork(id)
   // Overlong text is cut, so that it does not make the whole result file too large to grade. The extra character keeps
   // it too long to run.
   const editorText = loadProgram(id)?.slice(0, MAX_PROGRAM_LENGTH + 1)

@@ -3,8 +3,8 @@
 
 import { Hasher } from '#core/base/hash.ts'
 import { isJsonObject } from '#core/base/json.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
-import { type SafeStorage, safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { savedAttempts } from '#services/lesson-player/saved-attempts.ts'
+import { PROGRAM_VALUES } from '#tools/build-raft/index.ts'
 import type { Assignment } from '../data/assignment.ts'
 import { type Submission, serializeResultFile } from '../data/result-file.ts'
 import { createSimilarNameFinder } from '../data/similar-names.ts'
@@ -15,26 +15,28 @@ import {
   normalizeStudentName,
   type Student,
 } from '../data/student.ts'
+import { readWork, writeWork } from './homework-answer.ts'
 import { getAnswerKey, getKeyPrefix } from './storage.ts'
+import { currentStudents, studentWork } from './stored-values.ts'
 
 /** Takes the place of a question's ID in the key that holds the student as they were typed. */
 const NAME_ID = 'name'
 /** Likewise, for the hash of the result file that was saved last. */
 const SAVED_FILE_ID = 'saved-file'
 
-const currentStudentKey = (assignment: Assignment): string => `${getKeyPrefix(assignment)}student`
+const currentStudentKey = ({ id }: Assignment): string => `${id}.student`
 
 /** Returns who is working on the assignment in this tab. A new tab asks again. */
 export function loadCurrentStudent(assignment: Assignment): Student | null {
-  const student = readStudent(safeSessionStorage.getJson(currentStudentKey(assignment)))
+  const student = readStudent(currentStudents.get(currentStudentKey(assignment)))
   return student?.id ? student : null
 }
 
 /** Records who is working on the assignment in this tab. `null` signs the student out. */
 export function saveCurrentStudent(assignment: Assignment, student: Student | null): void {
-  if (student === null) return safeSessionStorage.remove(currentStudentKey(assignment))
-  safeSessionStorage.set(currentStudentKey(assignment), JSON.stringify(student))
-  safeLocalStorage.set(getAnswerKey(assignment, student, NAME_ID), JSON.stringify(student))
+  if (student === null) return currentStudents.remove(currentStudentKey(assignment))
+  currentStudents.set(student, currentStudentKey(assignment))
+  writeWork(getAnswerKey(assignment, student, NAME_ID), student)
 }
 
 /** A student without an ID is stored as a bare name. */
@@ -77,27 +79,26 @@ export function findSavedWork(assignment: Assignment, typed: Student): SavedWork
 }
 
 const listStudents = (assignment: Assignment): Student[] =>
-  safeLocalStorage
-    .keys()
-    .filter((key) => key.startsWith(`${getKeyPrefix(assignment)}${NAME_ID}.`))
-    .flatMap((key) => readStudent(safeLocalStorage.getJson(key)) ?? [])
+  studentWork
+    .listIds()
+    .filter((id) => id.startsWith(`${assignment.id}.${NAME_ID}.`))
+    .flatMap((id) => readStudent(studentWork.get(id)) ?? [])
 
 const hasWork = (assignment: Assignment, student: Student): boolean =>
-  listKeys(safeLocalStorage, assignment, student).some(
-    (key) => key !== getAnswerKey(assignment, student, NAME_ID),
+  listWork(assignment, student).some(
+    ({ stored, id }) => !stored.isPerTab && stored.key + id !== getAnswerKey(assignment, student, NAME_ID),
   )
 
-/** Lists the keys of a student's work. The code editor and the challenges put a prefix of their own before theirs. */
-function listKeys(storage: SafeStorage, assignment: Assignment, student: Student): string[] {
-  const prefix = getKeyPrefix(assignment)
-  const studentKey = getStudentKey(student)
-  return storage.keys().filter((key) => {
-    const start = key.indexOf(prefix)
-    // A question's ID has no dot, but a name may.
-    const [, ...nameParts] = key.slice(start + prefix.length).split('.')
-    return start !== -1 && nameParts.join('.') === studentKey
-  })
-}
+/** Lists what is stored of a student's work. The code editor and the challenges use the answer's key as their ID. */
+const listWork = (assignment: Assignment, student: Student) =>
+  [studentWork, savedAttempts, ...PROGRAM_VALUES].flatMap((stored) =>
+    stored.listIds().flatMap((id) => {
+      const [, rest] = (stored.key + id).split(getKeyPrefix(assignment))
+      // A question's ID has no dot, but a name may.
+      const isOwn = rest?.split('.').slice(1).join('.') === getStudentKey(student)
+      return isOwn ? { stored, id, text: stored.getText(id) ?? '' } : []
+    }),
+  )
 
 /** Whether this browser has work with an ID, other than this student's. */
 export const isIdTaken = (assignment: Assignment, student: Student, id: string): boolean =>
@@ -112,35 +113,30 @@ export const isIdTaken = (assignment: Assignment, student: Student, id: string):
 export function claimWork(assignment: Assignment, owner: Student, id: Student['id']): Student {
   const student = { name: owner.name, id }
   if (getStudentKey(student) === getStudentKey(owner)) return student
-  for (const storage of [safeLocalStorage, safeSessionStorage])
-    for (const key of listKeys(storage, assignment, owner)) {
-      const newKey = key.slice(0, -getStudentKey(owner).length) + getStudentKey(student)
-      if (storage.set(newKey, storage.get(key) ?? '')) storage.remove(key)
-    }
+  for (const { stored, id, text } of listWork(assignment, owner))
+    if (stored.setText(text, id.slice(0, -getStudentKey(owner).length) + getStudentKey(student)))
+      stored.remove(id)
   return student
 }
 
 /** Removes a student's name and work from this browser. Returns a function that puts them back. */
 export function removeWork(assignment: Assignment, student: Student): () => void {
-  const removed = [safeLocalStorage, safeSessionStorage].flatMap((storage) =>
-    listKeys(storage, assignment, student).map((key) => ({ storage, key, value: storage.get(key) ?? '' })),
-  )
-  for (const { storage, key } of removed) storage.remove(key)
+  const removed = listWork(assignment, student)
+  for (const { stored, id } of removed) stored.remove(id)
   return () => {
-    for (const { storage, key, value } of removed) storage.set(key, value)
+    for (const { stored, id, text } of removed) stored.setText(text, id)
   }
 }
 
-const hashWork = (assignment: Assignment, submission: Submission): string =>
-  `${new Hasher().string(serializeResultFile(assignment, submission, 0)).value()}`
+const hashWork = (assignment: Assignment, submission: Submission): number =>
+  new Hasher().string(serializeResultFile(assignment, submission, 0)).value()
 
 /** Records that the student has saved this work as a result file. */
 export function markWorkSaved(assignment: Assignment, submission: Submission): void {
   const key = getAnswerKey(assignment, submission.student, SAVED_FILE_ID)
-  safeLocalStorage.set(key, hashWork(assignment, submission))
+  writeWork(key, hashWork(assignment, submission))
 }
 
 /** Whether the student's latest result file has all of this work. */
 export const isWorkSaved = (assignment: Assignment, submission: Submission): boolean =>
-  safeLocalStorage.get(getAnswerKey(assignment, submission.student, SAVED_FILE_ID)) ===
-  hashWork(assignment, submission)
+  readWork(getAnswerKey(assignment, submission.student, SAVED_FILE_ID)) === hashWork(assignment, submission)

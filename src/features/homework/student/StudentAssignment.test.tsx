@@ -1,8 +1,6 @@
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
 import { hasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { loadProgram, replaceProgram } from '#tools/build-raft/index.ts'
@@ -69,7 +67,7 @@ function stubDownloads(): void {
 
 afterEach(() => {
   vi.restoreAllMocks()
-  for (const storage of [safeLocalStorage, safeSessionStorage]) storage.keys().forEach(storage.remove)
+  for (const storage of [localStorage, sessionStorage]) storage.clear()
   setToast(null)
 })
 

@@ -3,9 +3,8 @@ import { useEffect, useMemo, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import { getCompletionId } from '#services/lessons/grading.ts'
-import { saveHomeworkAnswer } from '#services/persistence/homework-answer.ts'
 import { markCourseItemDone } from '#services/persistence/progress.ts'
-import { navigate } from '#services/routing/navigation.ts'
+import { currentRoute, navigate } from '#services/routing/navigation.ts'
 import { assignmentUrlFragment, type RouteOfKind } from '#services/routing/routes.ts'
 import { isSandboxed, SANDBOX_WARNING } from '#services/storage/sandbox.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
@@ -17,6 +16,7 @@ import { gradeSubmission, type ItemGrade, tallyMarks } from '../data/grading.ts'
 import type { Submission } from '../data/result-file.ts'
 import type { Student } from '../data/student.ts'
 import { UpdateNotice } from '../sharing/UpdateNotice.tsx'
+import { saveHomeworkAnswer } from '../state/homework-answer.ts'
 import {
   getAnswerKey,
   getProgramId,
@@ -33,6 +33,9 @@ import { StudentForm } from './StudentForm.tsx'
 import { StudentIdentity } from './StudentIdentity.tsx'
 import '../styles/homework.css'
 import '#ui/workspace/page-layout.css'
+import { trackWork } from '#engine/client/pending-work.ts'
+import { offerFile } from '#services/backup/offer-backup.ts'
+import { useIsAtRisk } from '#ui/components/hooks/use-needs-file.ts'
 
 const AssignedProgram = lazyPage(() =>
   import('./AssignedProgram.tsx').then((module) => module.AssignedProgram),
@@ -71,7 +74,7 @@ const Notices = ({ assignment }: { assignment: Assignment }) => (
     )}
     <p className="page-about">
       {t(
-        /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Your answers stay in this browser until you save a result file and hand it in.',
+        /* id: homeworkNotice */ 'This is homework, not a secure exam. Only your first answer to each question counts, and revealing the answer earns no points. Nothing is uploaded: save a result file, and hand it in.',
       )}
     </p>
   </>
@@ -94,6 +97,7 @@ function StudentWork({
     addEventListener('storage', reload)
     return () => removeEventListener('storage', reload)
   }, [assignment, student])
+  useEffect(() => () => offerResultFileOnLeaving(assignment, student), [assignment, student])
   const onAnswer = (id: string, answer: readonly number[]) => {
     saveFirstAnswer(assignment, student, id, answer)
     setSubmission(loadSubmission(assignment, student))
@@ -151,6 +155,17 @@ function StudentWork({
   )
 }
 
+const hasAnswers = ({ answers, scripts, program }: Submission): boolean =>
+  program !== undefined || Object.keys({ ...answers, ...scripts }).length > 0
+
+function offerResultFileOnLeaving(assignment: Assignment, student: Student): void {
+  const submission = loadSubmission(assignment, student)
+  if (currentRoute().kind === 'assignment' || !hasAnswers(submission) || isWorkSaved(assignment, submission))
+    return
+  const run = () => downloadResultFile(assignment, submission, gradeSubmission(assignment, submission).score)
+  void trackWork(offerFile([assignment.id], { label: t('Save result file'), run }))
+}
+
 const ITEM_KIND_LABELS = {
   lesson: t('Lesson'),
   practice: t('Exercise'),
@@ -174,6 +189,7 @@ function Overview({
   // Saving changes only storage, so this state has the page render again.
   const [savedSubmission, setSavedSubmission] = useState<Submission | null>(null)
   const isSaved = savedSubmission === submission || isWorkSaved(assignment, submission)
+  const isAtRisk = useIsAtRisk(!isSaved && hasAnswers(submission))
   const save = () => {
     downloadResultFile(assignment, submission, grade.score)
     setSavedSubmission(submission)
@@ -220,6 +236,13 @@ function Overview({
               </Button>
             )}
           </div>
+          {isAtRisk && (
+            <p className="notice" role="note">
+              {t(
+                /* id: answersAtRisk */ 'Your latest answers are saved only in this browser, which may delete them.',
+              )}
+            </p>
+          )}
         </section>
         <ol className="homework-items">
           {grade.items.map((item) => (

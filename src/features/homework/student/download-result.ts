@@ -1,12 +1,13 @@
 import { t } from '#core/i18n/translate.ts'
+import { markInFile } from '#services/persistence/filed-work.ts'
 import { downloadFile } from '#services/persistence/files.ts'
-import { markHomeworkSavedToFile } from '#services/persistence/homework-answer.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { isInFrame } from '#services/storage/sandbox.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import type { Assignment } from '../data/assignment.ts'
 import { type Submission, serializeResultFile } from '../data/result-file.ts'
 import { formatStudent } from '../data/student.ts'
+import { markHomeworkSavedToFile } from '../state/homework-answer.ts'
 import { markWorkSaved } from '../state/students.ts'
 
 /**
@@ -17,6 +18,7 @@ export function downloadResultFile(assignment: Assignment, submission: Submissio
   const name = `${toFileNameStem(`${assignment.title} ${formatStudent(submission.student)}`) ?? 'homework'}.result.json`
   downloadFile(name, serializeResultFile(assignment, submission, score))
   markWorkSaved(assignment, submission)
+  if (submission.program) markInFile([submission.program.draft ?? submission.program.source])
   if (isInFrame())
     return showToast(
       t(

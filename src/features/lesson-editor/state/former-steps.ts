@@ -1,16 +1,20 @@
 // A lesson's text holds only the current kind of each question. The others are kept in sessionStorage, so that an author
 // can change back to them even after presenting or reloading.
 
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { type Draft, getShownStep } from '../model/edits.ts'
 import { addFormerStep, type FormerSteps } from '../model/question-kinds.ts'
 
-/** Followed by a lesson's ID, the key of a list of pairs: a step's ID, and its `FormerSteps`. */
-const KEY_PREFIX = 'whitewater.former-steps.'
+/** For each lesson, a list of pairs: a step's ID, and its `FormerSteps`. */
+const stored = declareStored({
+  key: 'whitewater.former-steps.',
+  isPerTab: true,
+  parse: (json) => json as [string, FormerSteps][] | null,
+})
 
 /** Returns the former steps of a lesson, by their IDs. A lesson that is not saved yet, with the ID `null`, has none. */
 export const loadFormerSteps = (lessonId: string | null): Map<string, FormerSteps> =>
-  new Map(safeSessionStorage.getJson(KEY_PREFIX + lessonId) as [string, FormerSteps][] | null)
+  new Map(stored.get(`${lessonId}`))
 
 /** Remembers the shown step if an edit has changed its kind of question. */
 export function recordFormerSteps(lessonId: string, before: Draft, after: Draft): void {
@@ -22,5 +26,5 @@ export function recordFormerSteps(lessonId: string, before: Draft, after: Draft)
   if (byStep.size === 0) return
   // A new step can get the ID of one that was deleted earlier.
   const kept = [...byStep].filter(([id]) => before.lesson.steps.some((other) => other.id === id))
-  safeSessionStorage.set(KEY_PREFIX + lessonId, JSON.stringify(kept))
+  stored.set(kept, lessonId)
 }

@@ -1,16 +1,16 @@
 import { listImageIds } from '#content/lessons/image-text.ts'
-import { isJsonObject } from '#core/base/json.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { addImage, hasMissingImage, imageStore, loadImage, saveImages } from '#services/lessons/images.ts'
 import { copyTextToClipboard } from '#services/sharing/share.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { toFields } from '#services/storage/merges.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { formatSelectedSteps, parseClipboardText, toClipboardText } from '../model/copied-steps.ts'
 import { type Draft, deleteSteps, listSelectedIndexes, pasteSteps } from '../model/edits.ts'
 import type { EditorSession } from './editor-session.ts'
 
-const LAST_COPY_KEY = 'whitewater.copiedSteps'
+const lastCopy = declareStored({ key: 'whitewater.copiedSteps', parse: toFields })
 /** After this long, the clipboard probably holds something else. */
 const LAST_COPY_LIFETIME_MS = 10 * 60_000
 
@@ -54,7 +54,7 @@ export function copySelectedSteps(
  */
 function storeLastCopy(text: string): void {
   const textWithoutImageData = toClipboardText(text, () => null)
-  safeLocalStorage.set(LAST_COPY_KEY, JSON.stringify({ text: textWithoutImageData, copiedAt: Date.now() }))
+  lastCopy.set({ text: textWithoutImageData, copiedAt: Date.now() })
   // The copy refers to its images by ID, so they must be saved even if their lesson is not.
   void saveImages(text)
 }
@@ -88,11 +88,10 @@ export async function pasteFromClipboard(session: EditorSession): Promise<void> 
 
 /** Returns the stored copy. One that has expired or is damaged is removed, and the result is `null`. */
 function loadLastCopy(): string | null {
-  const stored = safeLocalStorage.getJson(LAST_COPY_KEY)
-  const { text, copiedAt } = isJsonObject(stored) ? stored : {}
+  const { text, copiedAt } = lastCopy.get()
   const isRecent = typeof copiedAt === 'number' && Date.now() - copiedAt < LAST_COPY_LIFETIME_MS
   if (isRecent && typeof text === 'string') return text
-  safeLocalStorage.remove(LAST_COPY_KEY)
+  lastCopy.remove()
   return null
 }
 

@@ -7,17 +7,14 @@ import { useStore } from 'zustand'
 import { describeLessonMistake } from '#content/user-lessons/read-lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { DEFAULT_SCENARIO, MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
-import { trackWork } from '#engine/client/pending-work.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { offerBackup } from '#services/backup/offer-backup.ts'
 import { describeLessonLength } from '#services/lessons/duration.ts'
 import type { LessonText } from '#services/lessons/lesson-links.ts'
 import { peekLessonTitle, savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
 import { sanitizeMultilineInput } from '#services/persistence/names.ts'
-import { currentRoute } from '#services/routing/navigation.ts'
 import { TEACH_URL_FRAGMENT } from '#services/routing/routes.ts'
-import { isPresenting, showToast, useUiState } from '#services/ui-state/ui-store.ts'
+import { showToast, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { getShortcutHint } from '#ui/components/extensions/command-table.ts'
@@ -25,7 +22,7 @@ import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { usePageTitle } from '#ui/components/hooks/browser.ts'
 import { RunContext, useRun } from '#ui/components/hooks/run-context.ts'
 import { FileOpenerContext } from '#ui/components/hooks/use-file-picker.ts'
-import { useNeedsBackup } from '#ui/components/hooks/use-needs-backup.ts'
+import { useNeedsFile } from '#ui/components/hooks/use-needs-file.ts'
 import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
 import { lazyPane } from '#ui/components/lazy/lazy-component.tsx'
 import { ToastRegion } from '#ui/components/ToastRegion.tsx'
@@ -62,7 +59,6 @@ export function LessonEditor({ initial, stepNumber }: Props) {
   const [run, setRun] = useState<Run | null>(null)
   useEffect(watchSavedLessons, [])
   useEffect(() => session.connect(), [session])
-  useEffect(() => () => offerBackupOnLeaving(session), [session])
   useLayoutEffect(() => {
     const liveRun = new Run(DEFAULT_SCENARIO)
     pausePlayback(liveRun)
@@ -86,13 +82,6 @@ export function LessonEditor({ initial, stepNumber }: Props) {
       </EditorContext>
     )
   )
-}
-
-/** A presentation leads back to the editor, and its audience is not to see the offer. */
-function offerBackupOnLeaving(session: EditorSession): void {
-  const { id, text } = session.state.getState()
-  const hasLeft = currentRoute().kind !== 'lessonEditor' && !isPresenting()
-  if (id !== null && hasLeft) void trackWork(offerBackup(id, text))
 }
 
 function EditorPage() {
@@ -158,7 +147,7 @@ function EditorHeader() {
   const title = useEditorState(({ text }) => peekLessonTitle(text))
   const saved = useStore(savedLessonStore, ({ all }) => all?.find((other) => other.id === id))
   const isSaving = useStore(savedLessonStore, ({ unsaved }) => id !== null && unsaved.includes(id))
-  const savedStatus = useNeedsBackup(saved === undefined ? [] : [saved])
+  const savedStatus = useNeedsFile(saved === undefined ? [] : [saved.text])
     ? t('Saved only in this browser')
     : t('Saved')
   const status = [

@@ -1,10 +1,14 @@
 import { useEffect, useState } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import './speaker.css'
+import { declareStored } from '#services/storage/stored-value.ts'
 
 const SECOND_MS = 1000
-const STORAGE_KEY = 'whitewater.speakerClock'
+const storedClock = declareStored({
+  key: 'whitewater.speakerClock',
+  isPerTab: true,
+  parse: (json) => json as { startedAt: number; shownAt: number } | null,
+})
 /**
  * The clock unmounts while the speaker's or the projector's window reloads, and its timer continues afterward. If it
  * was gone for this long, a new lecture is assumed, and the timer starts over.
@@ -19,10 +23,7 @@ export function SpeakerClock() {
     const timer = setInterval(() => setNow(Date.now()), SECOND_MS)
     return () => clearInterval(timer)
   }, [])
-  useEffect(
-    () => void safeSessionStorage.set(STORAGE_KEY, JSON.stringify({ startedAt, shownAt: now })),
-    [startedAt, now],
-  )
+  useEffect(() => void storedClock.set({ startedAt, shownAt: now }), [startedAt, now])
   // Just after a reset, `startedAt` is later than `now` until the next tick.
   const elapsedSeconds = Math.max(0, Math.floor((now - startedAt) / SECOND_MS))
   const timeOfDay = new Date(now).toLocaleTimeString(activeCatalog().locale, {
@@ -42,7 +43,7 @@ export function SpeakerClock() {
 
 /** Returns the saved start time if the clock was on screen recently, or else the present, in ms since the epoch. */
 function loadStartTime(): number {
-  const saved = safeSessionStorage.getJson(STORAGE_KEY) as { startedAt: number; shownAt: number } | null
+  const saved = storedClock.get()
   return saved !== null && Date.now() - saved.shownAt < MAX_ABSENCE_MS ? saved.startedAt : Date.now()
 }
 

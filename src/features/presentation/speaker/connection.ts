@@ -20,8 +20,8 @@ import {
   type LessonState,
 } from '#services/lesson-player/lesson-state.ts'
 import { createRandomId } from '#services/persistence/random.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { openPopup } from '#services/ui-state/popup.ts'
 import {
   activeComparison,
@@ -66,12 +66,12 @@ export function SpeakerWindowConnection(): null {
   return null
 }
 
-/** The sessionStorage key of the ID that pairs the two windows. It is stored so that they reconnect after a reload. */
-const PRESENTATION_ID_KEY = 'whitewater.hall'
+/** The ID that pairs the two windows. It is stored so that they reconnect after a reload. */
+const presentationId = declareStored({ key: 'whitewater.hall', isPerTab: true })
 
 function getPresentationId(): string {
-  const id = safeSessionStorage.get(PRESENTATION_ID_KEY) ?? createRandomId()
-  safeSessionStorage.set(PRESENTATION_ID_KEY, id)
+  const id = presentationId.get() ?? createRandomId()
+  presentationId.set(id)
   return id
 }
 

@@ -2,12 +2,11 @@ import { encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { serializeEditJournal } from '#services/persistence/scenario-repository.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { currentUrlFragment, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { COMPARISON_LINK_SEPARATOR } from '#services/routing/routes.ts'
 import { type ComparisonOptions, uiStore } from '#services/ui-state/ui-store.ts'
 import type { RunComparison } from './comparison.ts'
-import { getStorageKey, type SavedComparison } from './persistence.ts'
+import { getStorageKey, type SavedComparison, savedComparisons } from './persistence.ts'
 
 /**
  * Saves the comparison's variant and its undo history in session storage, for a reload and for the browser's Forward.
@@ -32,7 +31,7 @@ export function autosaveRunComparison(
       begun: encodeBookmark(initialView),
       title,
     }
-    safeSessionStorage.set(key, JSON.stringify(saved))
+    savedComparisons.set(saved, key)
   }
   save()
   const cleanups = [

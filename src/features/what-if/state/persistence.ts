@@ -2,8 +2,9 @@
 
 import { decodeBookmark, type Encoded } from '#core/scenario/bookmark-codec.ts'
 import type { ScenarioViewState } from '#core/scenario/scenario.ts'
-import { currentNonScenarioUrlFragment, safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { currentNonScenarioUrlFragment } from '#services/persistence/tab-state.ts'
 import { getHistoryEntryOverlay, getHistoryEntryScenarioId } from '#services/routing/navigation.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { startComparison, uiStore } from '#services/ui-state/ui-store.ts'
 
 /** A comparison as it is stored. */
@@ -19,11 +20,14 @@ export interface SavedComparison {
   readonly title?: string | undefined
 }
 
-const KEY_PREFIX = 'whitewater.comparison '
+const parse = (json: unknown) => json as (SavedComparison & { readonly place?: string }) | null
+
+/** This tab's comparisons, by `getStorageKey`. */
+export const savedComparisons = declareStored({ key: 'whitewater.comparison ', isPerTab: true, parse })
+const olderComparison = declareStored({ key: 'whitewater.beside', isPerTab: true, parse })
 
 /** Returns the storage key of the comparison that belongs to the open scenario and route. */
-export const getStorageKey = (): string =>
-  `${KEY_PREFIX}${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
+export const getStorageKey = (): string => `${getHistoryEntryScenarioId()} ${currentNonScenarioUrlFragment()}`
 
 /** Reopens the what-if comparison saved for the current scenario and route. Resolves to false if there is none. */
 export async function restoreSavedRunComparison({ isRequested = false } = {}): Promise<boolean> {
@@ -47,12 +51,12 @@ export async function restoreSavedRunComparison({ isRequested = false } = {}): P
 
 /** Returns the stored comparison, or `null` if there is none or it is malformed. */
 function readSavedComparison(key: string): SavedComparison | null {
-  const stored = (safeSessionStorage.getJson(key) ?? readOlderComparison(key)) as SavedComparison | null
+  const stored = savedComparisons.get(key) ?? readOlderComparison(key)
   return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
 }
 
 /** Up to version 1.6, a tab stored only its open comparison, along with the `place` that is now part of the key. */
-function readOlderComparison(key: string): object | null {
-  const stored = safeSessionStorage.getJson('whitewater.beside') as { readonly place?: string } | null
-  return key === KEY_PREFIX + stored?.place ? { ...stored, isOpen: true } : null
+function readOlderComparison(key: string): SavedComparison | null {
+  const stored = olderComparison.get()
+  return stored?.place === key ? { ...stored, isOpen: true } : null
 }

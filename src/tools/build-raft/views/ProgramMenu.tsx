@@ -1,20 +1,26 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
+import { useNeedsFile } from '#ui/components/hooks/use-needs-file.ts'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { openProgramFile, replaceCode } from '../state/replace-code.ts'
-import { downloadProgram, type EarlierProgram, listEarlierPrograms } from '../state/saved-programs.ts'
-import { useProgramSession } from './program-context.ts'
+import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
+import type { EarlierProgram } from '../state/stored-values.ts'
+import { useProgramSession, useProgramState } from './program-context.ts'
 
 /** The menu that saves, opens, resets and restores the learner's code in Build Raft. It also accepts a dropped file. */
 export function ProgramMenu() {
   const session = useProgramSession()
   const [earlierVersions, setEarlierVersions] = useState<readonly EarlierProgram[]>([])
   const { input, openFileDialog } = useFileInput((file) => void openProgramFile(session, file))
+  const source = useProgramState((state) => state.source)
+  const needsFile = useNeedsFile(source === session.options.initialSource ? [] : [source])
+  const presenting = useUiState(isPresenting)
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
       <Ellipsis aria-hidden="true" />
@@ -29,7 +35,7 @@ export function ProgramMenu() {
     {
       kind: 'action',
       label: t('Save to file'),
-      onSelect: () => downloadProgram(session.state.getState().source),
+      onSelect: () => downloadProgram(source),
     },
     { kind: 'action', label: t('Open file…'), onSelect: openFileDialog },
     {
@@ -41,6 +47,9 @@ export function ProgramMenu() {
   ]
   return (
     <>
+      {needsFile && !presenting && (
+        <small className="build-raft-saved">{t('Saved only in this browser')}</small>
+      )}
       <DropdownMenu
         trigger={trigger}
         items={items}

@@ -1,12 +1,11 @@
 import { act, cleanup, renderHook, waitFor } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { sourceText } from '#dev/testing/source-text.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { BUILT_IN_EXPERIMENTS, type BuiltInExperiment } from '../model/built-in.ts'
 import type { ExperimentDefinition } from '../model/definition.ts'
 import { withSettings } from './edits.ts'
-import { openExperimentFile, useRoutedExperiment } from './persistence.ts'
+import { encodeExperimentSource, openExperimentFile, useRoutedExperiment } from './persistence.ts'
 import { experimentStore, setExperiment } from './store.ts'
 
 vi.spyOn(await import('../runner/run-experiment.ts'), 'runExperiment').mockResolvedValue([])
@@ -17,11 +16,8 @@ const current = () => experimentStore.getState().definition as ExperimentDefinit
 
 /** Simulates a page load. The previous page gets no chance to clean up, as in a browser. */
 async function load(tab: 'same tab' | 'new tab', source: string | null): Promise<void> {
-  const session = { ...sessionStorage }
   cleanup()
-  for (const key of safeSessionStorage.keys()) safeSessionStorage.remove(key)
-  if (tab === 'same tab')
-    for (const [key, value] of Object.entries(session)) sessionStorage.setItem(key, value)
+  if (tab === 'new tab') sessionStorage.clear()
   experimentStore.setState(experimentStore.getInitialState())
   setToast(null)
   history.replaceState(null, '', `#/experiments/${source ?? ''}`)
@@ -30,7 +26,10 @@ async function load(tab: 'same tab' | 'new tab', source: string | null): Promise
   await waitFor(() => expect(current()).not.toBeNull())
 }
 
-afterEach(cleanup)
+afterEach(() => {
+  cleanup()
+  localStorage.clear()
+})
 
 test('a slider’s change goes into the URL, and leaves the built-in experiment as it was', async () => {
   await load('new tab', FIRST.id)
@@ -42,14 +41,25 @@ test('a slider’s change goes into the URL, and leaves the built-in experiment 
   expect(current()).toBe(FIRST)
 })
 
-test('an opened file is kept for its own tab', async () => {
+test('an opened file is kept, also when a built-in experiment has been looked at since', async () => {
   await load('new tab', SECOND.id)
   const file = { title: 'Mine', scenario: 'leader-crash', metric: 'elections', vary: [{ label: 'a' }] }
   act(() => void openExperimentFile(JSON.stringify(file)))
   await load('same tab', null)
   expect(current().title).toBe('Mine')
+  await load('new tab', SECOND.id)
   await load('new tab', null)
-  expect(current()).toBe(FIRST)
+  expect(current().title).toBe('Mine')
+})
+
+test('an edit is kept for the next visit, and a link that is only opened does not replace it', async () => {
+  const link = await encodeExperimentSource({ ...SECOND, title: 'Received' })
+  await load('new tab', FIRST.id)
+  act(() => setExperiment(withSettings(current(), { loss: 10_000 })))
+  await load('new tab', link)
+  expect(current().title).toBe('Received')
+  await load('new tab', null)
+  expect(current()).toMatchObject({ title: FIRST.title, scenario: { settings: { loss: 10_000 } } })
 })
 
 test('an unknown source is reported, and the default experiment opens', async () => {

@@ -1,12 +1,11 @@
-// Opens experiments from the URL, a lesson or a file. Keeps the open one in the URL, and also in session storage,
-// because the URL has a size limit.
+// Opens experiments from the URL, a lesson or a file. Keeps the open one in the URL and in this tab, and the
+// last edited one in the browser.
 
 import { dequal } from 'dequal'
 import { useEffect, useState } from 'react'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { describeOlderEngine } from '#core/scenario/scenario.ts'
 import { retryLinkInNewerVersion } from '#services/offline/outdated-page.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { currentRoute, navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import {
   EXPERIMENTS_URL_FRAGMENT,
@@ -21,8 +20,8 @@ import type { ExperimentDefinition } from '../model/definition.ts'
 import { encodeExperimentLink, parseExperimentFile, serializeExperiment } from '../model/experiment-file.ts'
 import { loadExperimentSource } from '../model/experiment-source.ts'
 import { experimentStore, resumeRuns, setExperiment, suspendRuns, useExperimentState } from './store.ts'
+import { lastExperiment, openExperiment } from './stored-values.ts'
 
-const STORAGE_KEY = 'whitewater:experiment'
 /**
  * The URL is updated only after this pause in editing. Encoding a link takes time, and a slider changes the
  * experiment many times per second.
@@ -31,6 +30,8 @@ const URL_UPDATE_DELAY_MS = 300
 
 /** The open experiment's source, as it was loaded or as it was last written to the URL. `null` if it has none. */
 let openSource: string | null = null
+/** The experiments that were loaded or are stored. Any other is an edit, or comes from the user's file. */
+const loadedExperiments = new WeakSet<ExperimentDefinition>()
 
 /** Opens the experiment that a route names, runs it while the page is shown, and writes edits back to the URL. */
 export function useRoutedExperiment(route: RouteOfKind<'experiments'>): void {
@@ -48,14 +49,14 @@ export function useRoutedExperiment(route: RouteOfKind<'experiments'>): void {
   useSavedExperiment(definition, route)
 }
 
-/** Writes each new `definition` to session storage at once, and to the URL after a delay. */
+/** Writes each new `definition` to storage at once, and to the URL after a delay. */
 function useSavedExperiment(
   definition: ExperimentDefinition | null,
   route: RouteOfKind<'experiments'>,
 ): void {
   useEffect(() => {
     if (definition === null) return
-    safeSessionStorage.set(STORAGE_KEY, serializeExperiment(definition, 0))
+    storeExperiment(definition)
     let isCurrent = true
     const timer = setTimeout(async () => {
       const source = await encodeExperimentSource(definition)
@@ -68,6 +69,21 @@ function useSavedExperiment(
       clearTimeout(timer)
     }
   }, [definition, route])
+}
+
+/** Merely opening a link or a built-in experiment does not replace the one that the user has set up. */
+function storeExperiment(definition: ExperimentDefinition): void {
+  if (findUneditedBuiltIn(definition)) return openExperiment.remove()
+  const file = serializeExperiment(definition, 0)
+  openExperiment.set(file)
+  if (!loadedExperiments.has(definition)) lastExperiment.set(file)
+  // Coming back to the page is no edit either.
+  loadedExperiments.add(definition)
+}
+
+function openLoadedExperiment(definition: ExperimentDefinition): void {
+  loadedExperiments.add(definition)
+  setExperiment(definition)
 }
 
 /**
@@ -89,7 +105,7 @@ export function useExperimentFromSource(source: string): {
         // If this experiment is already open, as it is after the presenter has watched one of its runs, keep its
         // results and edits.
         if (source === openSource) resumeRuns()
-        else setExperiment(loaded)
+        else openLoadedExperiment(loaded)
         openSource = source
         setStatus({ error: null })
       },
@@ -112,7 +128,7 @@ function useOlderEngineNotice(definition: ExperimentDefinition | null): void {
 
 /**
  * Opens the experiment that `source` names. If `source` is `null` or cannot be loaded, keeps the open experiment, or
- * else opens this tab's last one. A failure is reported in a toast.
+ * else opens the last one. A failure is reported in a toast.
  */
 async function openSourceOrLast(source: string | null, signal: AbortSignal): Promise<void> {
   const isOpen = experimentStore.getState().definition !== null
@@ -121,20 +137,20 @@ async function openSourceOrLast(source: string | null, signal: AbortSignal): Pro
     const definition = source === null ? loadLastExperiment() : await loadExperimentSource(source)
     if (signal.aborted) return
     openSource = source
-    setExperiment(definition)
+    openLoadedExperiment(definition)
   } catch (error) {
     // The link may need a newer version of the app. If there is one, this reloads the page.
     if (!signal.aborted) await retryLinkInNewerVersion()
     if (signal.aborted) return
     showToast(getErrorMessage(error), 'bad')
-    if (!isOpen) setExperiment(loadLastExperiment())
+    if (!isOpen) openLoadedExperiment(loadLastExperiment())
   }
 }
 
-/** Returns this tab's last experiment, or else the default. */
+/** Returns this tab's last experiment, or else the one that was last edited, or else the default. */
 function loadLastExperiment(): ExperimentDefinition {
   try {
-    return parseExperimentFile(safeSessionStorage.get(STORAGE_KEY) ?? '')
+    return parseExperimentFile(openExperiment.get() ?? lastExperiment.get() ?? '')
   } catch {
     return DEFAULT_EXPERIMENT
   }

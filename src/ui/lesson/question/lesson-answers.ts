@@ -5,7 +5,8 @@ import { createContext, useEffect, useLayoutEffect, useMemo } from 'react'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { submitAnswer } from '#services/lesson-player/questions.ts'
 import { getCompletionPoint, type LessonAnswers, listGradedQuestions } from '#services/lessons/grading.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { toFields } from '#services/storage/merges.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
@@ -34,7 +35,7 @@ export function useLessonAnswers(
   useUngradedAnswerAfterReload(questionId === undefined)
 }
 
-const UNGRADED_ANSWER_KEY = 'whitewater.ungradedAnswer'
+const ungradedAnswer = declareStored({ key: 'whitewater.ungradedAnswer', isPerTab: true, parse: toFields })
 
 /**
  * Keeps the answer on screen across a reload, which is also how the language is switched. The host page saves only the
@@ -46,14 +47,12 @@ function useUngradedAnswerAfterReload(isUngraded: boolean): void {
   const isShown = useLessonState((state) => !state.isPlayingToStep && !state.isSeeking)
   useEffect(() => {
     if (!isUngraded || !isShown) return
-    const kept = safeSessionStorage.getJson(UNGRADED_ANSWER_KEY) as Partial<LessonAnswers> | null
-    safeSessionStorage.remove(UNGRADED_ANSWER_KEY)
-    const answer = kept?.[step]
+    const answer = ungradedAnswer.get()[step]
+    ungradedAnswer.remove()
     if (Array.isArray(answer)) submitAnswer(run, answer)
     const keep = () => {
       const { isAnswerRevealed, chosenAnswers } = getLessonStore(run).getState()
-      if (isAnswerRevealed && chosenAnswers.length > 0)
-        safeSessionStorage.set(UNGRADED_ANSWER_KEY, JSON.stringify({ [step]: chosenAnswers }))
+      if (isAnswerRevealed && chosenAnswers.length > 0) ungradedAnswer.set({ [step]: chosenAnswers })
     }
     addEventListener('pagehide', keep)
     return () => removeEventListener('pagehide', keep)

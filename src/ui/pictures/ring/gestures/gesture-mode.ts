@@ -6,7 +6,7 @@ import { getOpenGoal } from '#services/lesson-player/questions.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { type PictureTarget, toggleRingTool } from '#services/selection/selection.ts'
 import { findWalkthroughEnd } from '#services/sharing/link-state.ts'
-import { safeLocalStorage } from '#services/storage/safe-storage.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { isPresenting, showToast } from '#services/ui-state/ui-store.ts'
 import type { GestureMode, Press } from './grip.ts'
 
@@ -29,13 +29,13 @@ export function findOwnSelection(run: Run): PictureTarget | null {
     : selection
 }
 
-const HINT_KEY = 'whitewater.cut-hint'
+const shownHints = declareStored({ key: 'whitewater.cut-hint.' })
 
 /** Says how to cut, once for each kind of pointer in this browser, and never in front of an audience. */
 export function showCutHint(run: Run, { isTouch, mode }: Press): void {
-  const key = `${HINT_KEY}.${isTouch ? 'touch' : 'mouse'}`
-  if (mode === 'presenting' || safeLocalStorage.get(key) !== null) return
-  safeLocalStorage.set(key, 'shown')
+  const pointer = isTouch ? 'touch' : 'mouse'
+  if (mode === 'presenting' || shownHints.get(pointer) !== null) return
+  shownHints.set('shown', pointer)
   if (isTouch)
     return showToast(
       t('To cut links, touch and hold, then draw. To drag a message or a timer, hold it first.'),

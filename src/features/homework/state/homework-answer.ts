@@ -2,10 +2,16 @@
 // full. The student can then keep them only in the result file, which is what they hand in to the teacher.
 
 import { t } from '#core/i18n/translate.ts'
-import { askToKeepStorage } from '../storage/eviction.ts'
-import { safeLocalStorage } from '../storage/safe-storage.ts'
-import { setHasVolatileWork } from '../ui-state/language-switch.ts'
-import { showToast } from '../ui-state/ui-store.ts'
+import { setHasVolatileWork } from '#services/ui-state/language-switch.ts'
+import { showToast } from '#services/ui-state/ui-store.ts'
+import { studentWork } from './stored-values.ts'
+
+/** Reads a piece of a student's work by its whole key, which is also the name of its program or attempt. */
+export const readWork = (key: string): unknown => studentWork.get(studentWork.findId(key))
+
+/** Returns false if the value is kept only in memory. */
+export const writeWork = (key: string, value: unknown): boolean =>
+  studentWork.set(value, studentWork.findId(key))
 
 /** Canceling `beforeunload` makes the browser ask the user whether to leave the page. */
 const confirmLeaving = (event: Event) => event.preventDefault()
@@ -16,8 +22,7 @@ const confirmLeaving = (event: Event) => event.preventDefault()
  * `markHomeworkSavedToFile` is called.
  */
 export function saveHomeworkAnswer(key: string, answer: object): void {
-  askToKeepStorage()
-  if (safeLocalStorage.set(key, JSON.stringify(answer))) return
+  if (writeWork(key, answer)) return
   setHasVolatileWork('answers', true)
   addEventListener('beforeunload', confirmLeaving)
   showToast(

@@ -1,0 +1,20 @@
+import { t } from '#core/i18n/translate.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { LOG_BOARD_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { toFields } from '#services/storage/merges.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
+
+/** The logs that were last edited, in the form that the URL uses. */
+export const lastBoard = declareStored<string | null>({
+  key: 'whitewater.board',
+  backup: {
+    offer: {
+      notice: t(/* id: backupBoardDiffers */ 'Its log board does not replace yours.'),
+      label: t('Open its log board'),
+      open: (logs) => navigate(`${LOG_BOARD_URL_FRAGMENT}/${logs}`),
+    },
+  },
+})
+
+/** Text that cannot be read yet. It is kept for a reload, with the URL where it was entered. */
+export const boardDraft = declareStored({ key: 'whitewater.board-draft', isPerTab: true, parse: toFields })
