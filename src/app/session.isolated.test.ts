@@ -16,11 +16,11 @@ import {
 import { seekToTime } from '#services/actions/playback.ts'
 import {
   getOpenScenarioId,
-  listSavedScenariosExceptOpen,
   openSavedScenarioById,
   openScenario,
   saveOpenScenario,
 } from '#services/persistence/open-scenario.ts'
+import { listSavedScenariosExceptOpen } from '#services/persistence/saved-scenarios.ts'
 import { type SavedScenario, scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { setReplayMismatchWarning } from '#services/sharing/open-link.ts'

@@ -23,6 +23,7 @@ export async function loadModules() {
     ...(await import('#services/lessons/saved-lessons.ts')),
     ...(await import('#services/persistence/open-scenario.ts')),
     ...(await import('#services/persistence/progress.ts')),
+    ...(await import('#services/persistence/saved-scenarios.ts')),
     ...(await import('#services/persistence/scenario-repository.ts')),
     ...(await import('#services/persistence/stored-values.ts')),
     ...(await import('#tools/build-raft/state/saved-programs.ts')),

@@ -7,12 +7,7 @@ import { listAbandonedScenarioVersions, type UndoEntry } from '#engine/client/ru
 import { restoreScenarioVersion } from '#services/actions/edit.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
-import {
-  deleteSavedScenario,
-  listSavedScenariosExceptOpen,
-  openSavedScenarioById,
-  restoreDeletedScenario,
-} from '#services/persistence/open-scenario.ts'
+import { openSavedScenarioById } from '#services/persistence/open-scenario.ts'
 import type { StoredDocumentListing, UnreadableStoredRecord } from '#services/persistence/repository.ts'
 import { loadSavedTitle } from '#services/persistence/saved-title.ts'
 import type { SavedScenario } from '#services/persistence/scenario-repository.ts'
@@ -21,6 +16,11 @@ import { Button } from '#ui/components/Button.tsx'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import './scenarios-dialog.css'
+import {
+  deleteSavedScenario,
+  listSavedScenariosExceptOpen,
+  restoreDeletedScenario,
+} from '#services/persistence/saved-scenarios.ts'
 
 const EMPTY_CONTENTS: StoredDocumentListing<SavedScenario> = { records: [], unreadable: [], isPartial: false }
 const COLLAPSED_ROW_COUNT = 5

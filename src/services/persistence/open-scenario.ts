@@ -15,7 +15,6 @@ import type { EditHistory } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave, withOpenAnswers } from '#engine/client/run/view-state.ts'
 import { isPlayingOn, setPlaying } from '../actions/playback.ts'
-import { listRetiredScenarios } from '../compatibility/retired-storage.ts'
 import { currentRoute } from '../routing/navigation.ts'
 import { getScenarioLink, parseRoute, type ScenarioLink, scenarioUrlFragment } from '../routing/routes.ts'
 import { addToToast, CHUNK_LOAD_ERROR_MESSAGE, setToast, showToast } from '../ui-state/ui-store.ts'
@@ -23,8 +22,8 @@ import { downloadScenario, downloadUnreadableRecords } from './files.ts'
 import type { EditJournalParseResult } from './journal.ts'
 import { formatScenarioTitle } from './names.ts'
 import { createRandomId } from './random.ts'
-import type { DocumentSaveResult, StoredDocumentListing } from './repository.ts'
-import { createSaveFailureNotifier, warnIfDeletionFails } from './save-warning.ts'
+import type { DocumentSaveResult } from './repository.ts'
+import { createSaveFailureNotifier } from './save-warning.ts'
 import {
   getIntroductionVersion,
   type LinkIntroductionDraft,
@@ -36,7 +35,6 @@ import {
 import { lastScenario } from './startup.ts'
 import {
   pushScenarioHistoryEntry,
-  removeScenarioFromSessionStorage,
   replaceScenarioHistoryEntry,
   type SessionStorageScenario,
   saveScenarioToSessionStorage,
@@ -279,7 +277,11 @@ async function notifySaved(run: Run, saved: SavedScenario): Promise<void> {
   )
 }
 
-const warnIfSaveFails = createSaveFailureNotifier(() => scenarioRepository.hasUnsaved, downloadSavedScenario)
+/** Passes a save's result on, and offers the scenario as a file if it has failed. */
+export const warnIfSaveFails = createSaveFailureNotifier(
+  () => scenarioRepository.hasUnsaved,
+  downloadSavedScenario,
+)
 
 async function downloadSavedScenario(id: string): Promise<void> {
   const record = await scenarioRepository.find(id)
@@ -295,35 +297,8 @@ const parseSavedScenario = ({ journal, view }: SavedScenario): Promise<EditJourn
     () => ({ ok: false, sentence: CHUNK_LOAD_ERROR_MESSAGE }),
   )
 
-/**
- * Lists the saved scenarios except the open one. If storage is slow, resolves to a partial list and later
- * passes the full one to `onLate`.
- */
-export async function listSavedScenariosExceptOpen(
-  run: Run,
-  onLate?: (contents: StoredDocumentListing<SavedScenario>) => void,
-): Promise<StoredDocumentListing<SavedScenario>> {
-  const withoutOpen = (all: StoredDocumentListing<SavedScenario>) => ({
-    ...all,
-    records: all.records.filter(({ id }) => id !== getOpenScenarioId(run)),
-    // Scenarios in a storage format that is no longer read can still be downloaded as raw data.
-    unreadable: [...all.unreadable, ...listRetiredScenarios()],
-  })
-  return withoutOpen(await scenarioRepository.all((all) => onLate?.(withoutOpen(all))))
-}
-
 /** Loads and opens a saved scenario. Resolves to false if it is missing or unreadable. */
 export async function openSavedScenarioById(run: Run, id: string): Promise<boolean> {
   const record = await scenarioRepository.find(id)
   return record !== null && openSavedScenario(run, record, await parseSavedScenario(record))
 }
-
-/** Deletes a saved scenario. Resolves to false, after a warning, if storage rejects the deletion. */
-export function deleteSavedScenario(id: string): Promise<boolean> {
-  removeScenarioFromSessionStorage(id)
-  return warnIfDeletionFails(scenarioRepository.remove(id))
-}
-
-/** Undoes `deleteSavedScenario`. Works until the page is closed. */
-export const restoreDeletedScenario = ({ id }: SavedScenario): void =>
-  void warnIfSaveFails(id, scenarioRepository.restore(id))
