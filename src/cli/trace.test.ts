@@ -53,6 +53,7 @@ test('describes a problem, its repetitions and its consequences', () => {
     `    Line 7: ${sourceText('traceLeaderLacksEntry', { server: 'S3', term: 2, index: 2, other: 'S1' })} Fig. 3`,
     `Line 8: ${sourceText('traceTwoLeaders', { server: 'S1', other: 'S3', term: 2 })} Fig. 3`,
   ])
+  expect(lines).toContain('1 line could not be read.')
   expect(lines).toContain('Line 5: The line is neither a JSON object nor in a known log format.')
   expect(lines.at(-1)).toBe('This trace violates a Raft safety rule.')
 })
@@ -98,9 +99,14 @@ test('exits with 0 for a correct trace and 2 for an unreadable or missing file',
   expect(missing.stderr).toMatch(/^There is no file .*missing\.\n$/)
 })
 
-test('--json prints an empty report for a missing file and still checks the next one', () => {
+test('--json says that a file is missing, and still checks the next one', () => {
   const { status, lines } = trace('--json', join(folder, 'missing'), write('wrong', ...START, voteLine(3, 2)))
-  expect(lines.map((line) => JSON.parse(line).events)).toEqual([0, 4])
+  const reports = lines.map((line) => JSON.parse(line))
+  expect(reports.map(({ events }) => events)).toEqual([0, 4])
+  expect(reports.map(({ error }) => error)).toEqual([
+    `There is no file ${join(folder, 'missing')}.`,
+    undefined,
+  ])
   expect(status).toBe(1)
 })
 

@@ -53,18 +53,18 @@ async function main(): Promise<void> {
   let hasViolation = false
   let isIncomplete = false
   for (const [traceIndex, files] of filesByTrace.entries()) {
-    const loaded = await readTrace(files, mapping)
-    // An unreadable file counts as an empty trace, so that `--json` still prints an object for it.
-    const trace = loaded?.trace ?? new TraceParser().end()
+    const { trace, isWhole, error } = await readTrace(files, mapping)
     const report = buildTraceReport(trace)
-    if (values.json) printOutput(JSON.stringify(values.merge ? locateInFiles(trace, report) : report))
-    else if (loaded !== null) {
+    if (error !== undefined) printError(error)
+    if (values.json)
+      printOutput(JSON.stringify({ error, ...(values.merge ? locateInFiles(trace, report) : report) }))
+    else if (error === undefined) {
       if (traceIndex > 0) printOutput('')
       const prefix = filesByTrace.length > 1 ? `${files[0]}: ` : ''
       printOutput(formatReport(prefix, trace, report))
     }
     hasViolation ||= report.problems.length > 0
-    isIncomplete ||= report.events === 0 || !loaded?.isWhole
+    isIncomplete ||= report.events === 0 || !isWhole
   }
   if (hasViolation) process.exitCode = EXIT_CODES.violated
   else process.exitCode = isIncomplete ? EXIT_CODES.incomplete : EXIT_CODES.passed
@@ -81,8 +81,11 @@ function readMapping(file: string): TraceMapping {
   }
 }
 
-/** Reads files as one trace. Prints an error and returns `null` if one of them cannot be read. */
-async function readTrace(files: readonly string[], mapping: TraceMapping) {
+/** Reads files as one trace. If one of them cannot be read, the trace is empty, and `error` says why. */
+async function readTrace(
+  files: readonly string[],
+  mapping: TraceMapping,
+): Promise<{ trace: ParsedTrace; isWhole: boolean; error?: string }> {
   // Remember which file is being read, so that an error can name it.
   let lastOpened = ''
   const open = (name: string) => {
@@ -94,13 +97,11 @@ async function readTrace(files: readonly string[], mapping: TraceMapping) {
       files.map((name) => ({ name, open: () => open(name) })),
       { mapping },
     )
-  } catch (error) {
-    printError(
-      existsSync(lastOpened)
-        ? `${lastOpened} cannot be read: ${messageOf(error)}`
-        : `There is no file ${lastOpened}.`,
-    )
-    return null
+  } catch (cause) {
+    const error = existsSync(lastOpened)
+      ? `${lastOpened} cannot be read: ${messageOf(cause)}`
+      : `There is no file ${lastOpened}.`
+    return { trace: new TraceParser().end(), isWhole: false, error }
   }
 }
 
@@ -154,7 +155,12 @@ function formatReport(prefix: string, trace: ParsedTrace, report: TraceReport): 
     ...formatSection('Not checked', otherUnchecked.flatMap(formatUnchecked)),
     ...formatSection(
       'Unreadable lines',
-      listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
+      unreadable.length === 0
+        ? []
+        : [
+            `${formatCount(unreadable.length, 'line')} could not be read.`,
+            ...listFirstFew(unreadable, ({ line, why }) => `${formatTraceLines(trace, [line])}: ${why}`),
+          ],
     ),
     ...formatSection(
       'Conventions (override with --mapping)',
