@@ -26,6 +26,8 @@ export interface TraceEvent {
   readonly followsGap: boolean
   /** If true, `after` does not include the effects of this line's message yet. They show only on later lines. */
   readonly isLoggedBeforeHandling: boolean
+  /** See `ParsedTraceLine`. */
+  readonly hasLostQuorum?: true
   /** The other server's index for `send` and `recv`. It is `NO_PEER` for other events and for an unknown peer. */
   readonly peer: number
   /** The message that a `send` or `recv` event sends or receives. */

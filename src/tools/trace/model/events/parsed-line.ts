@@ -1,6 +1,8 @@
 // What the reader of a trace format produces. The `Recorded…` and `Raw…` types hold values as the program wrote them.
 // A later pass, normalization, converts them to the paper's names and numbering.
 
+import type { MessageKind } from '#core/raft/model/messages.ts'
+
 /** One trace line in a format-independent form, with the program's own names and numbering. */
 export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {
   /** The name of the server that wrote the line. */
@@ -15,6 +17,8 @@ export interface ParsedTraceLine<Message = TraceMessage | RawTraceMessage> {
   readonly followsGap?: boolean
   /** Whether this line takes the place of the server's previous one, which turns out to be an earlier step of its start. */
   readonly replacesPrevious?: boolean
+  /** Whether the line says that a leader no longer hears from a majority. The server's next line shows it stepping down. */
+  readonly hasLostQuorum?: boolean
   /** The name of the cluster that the line belongs to. */
   readonly run?: string | undefined
   /** For `send` and `recv`: the other server. */
@@ -104,8 +108,16 @@ export type TraceMessage = { readonly term: number | null } & (
   | { readonly kind: 'AppendEntriesReply'; readonly success: boolean | null; readonly match: number | null }
   | { readonly kind: 'InstallSnapshot'; readonly last: RecordedEntryId | null }
   | { readonly kind: 'InstallSnapshotReply' }
-  /** `isKnown` is true for extensions such as TimeoutNow, and false for a message that was not understood. */
-  | { readonly kind: 'Other'; readonly name: string; readonly isKnown: boolean }
+  /**
+   * `isKnown` is true for extensions such as TimeoutNow, and false for a message that was not understood. If a line
+   * only mentions an RPC, with too little of it to check or draw, `standsFor` is its kind.
+   */
+  | {
+      readonly kind: 'Other'
+      readonly name: string
+      readonly isKnown: boolean
+      readonly standsFor?: MessageKind | undefined
+    }
 ) & {
     /** An ID that a request shares with its reply, such as `msg_id` and `in_reply_to` in Jepsen's Maelstrom. */
     readonly rpc?: string | undefined
@@ -130,4 +142,6 @@ export type LineParseResult = ParsedTraceLine | LineParseError | null
 export interface TraceLineReader {
   readonly json?: (object: object) => LineParseResult
   readonly text?: (line: string) => LineParseResult
+  /** Whether some line was in this format, even if it gave no event. */
+  readonly hasSeenFormat?: boolean
 }

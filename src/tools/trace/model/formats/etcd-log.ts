@@ -11,8 +11,10 @@
 //     1->2 MsgVote Term:2 Log:1/3
 //
 // An entry is written as term/index. Each kind of line has a pattern and a method that reads the pattern's groups.
+// Up to version 3.0, the lines about votes have other words, such as `voted for` instead of `cast MsgVote for`.
 
 import { foldTyped } from '#core/base/fold-typed.ts'
+import { t } from '#core/i18n/translate.ts'
 import type {
   LineParseResult,
   ParsedTraceLine,
@@ -21,7 +23,8 @@ import type {
   TraceEventKind,
   TraceLineReader,
 } from '../events/parsed-line.ts'
-import { convertEtcdMessage, NO_SERVER_ID } from './etcd-messages.ts'
+import { convertEtcdMessage, findRpcKind, NO_SERVER_ID } from './etcd-messages.ts'
+import { isAboutRaft, isRemark } from './etcd-other-lines.ts'
 import { coerceToString } from './fields.ts'
 import { parseLogTime } from './log-time.ts'
 
@@ -41,22 +44,27 @@ const HEADING =
 /** `Snapshot Index:11 Term:1` */
 const STORED_SNAPSHOT = /^Snapshot Index:(?<index>\d+) Term:(?<logTerm>\d+)/
 /** `1 became leader at term 2` */
-const ROLE_CHANGE = /\b(?<node>\w+) became (?<role>[\w-]+) at term (?<term>\d+)$/
+const ROLE_CHANGE = /\b(?<node>\w+) became (?<role>follower|(?:pre-)?candidate|leader) at term (?<term>\d+)$/
+/** `1 stepped down to follower since quorum is not active` */
+const QUORUM_LOST = /\b(?<node>\w+) stepped down to follower since quorum is not active$/
+/** `1 lost leader 2 at term 3`, or `1 changed leader from 2 to 3 at term 3` */
+const LEADER_LOST =
+  /\b(?<node>\w+) (?:lost leader|changed leader from) (?<leader>\w+) (?:to \w+ )?at term \d+$/
 /** `newRaft 1 [peers: [1,2], term: 1, commit: 2, applied: 2, lastindex: 3, lastterm: 1]` */
 const START =
   /newRaft (?<node>\w+) \[peers: \[[^[\]]*\], term: (?<term>\d+), commit: (?<commit>\d+), (?:applied: \d+, )?lastindex: (?<index>\d+), lastterm: (?<logTerm>\d+)\]$/
-/** `3 [commit: 11, lastindex: 11, lastterm: 1] restored snapshot [index: 11, term: 1]` */
+/** `3 [commit: 11, lastindex: 11, lastterm: 1] restored snapshot [index: 11, term: 1]`, or with only `commit` */
 const RESTORED_SNAPSHOT =
-  /\b(?<node>\w+) \[commit: (?<commit>\d+), lastindex: \d+, lastterm: \d+\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
+  /\b(?<node>\w+) \[commit: (?<commit>\d+)(?<isFull>, lastindex: \d+, lastterm: \d+)?\] restored snapshot \[index: (?<index>\d+), term: (?<logTerm>\d+)\]$/
 /** `1 [logterm: 1, index: 3] sent MsgVote request to 2 at term 2` */
 const VOTE_REQUEST_SENT =
-  /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+)\] sent MsgVote request to (?<peer>\w+) at term (?<term>\d+)$/
+  /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+)\] sent (?:MsgVote|vote) request to (?<peer>\w+) at term (?<term>\d+)$/
 /** `a1 [logterm: 3, index: 9, vote: 0] cast MsgVote for b2 [logterm: 3, index: 9] at term 4` */
 const VOTE_DECISION =
-  /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+), vote: (?<vote>\w+)\] (?<verb>cast|rejected) MsgVote \w+ (?<peer>\w+) \[logterm: (?<peerTerm>\d+), index: (?<peerIndex>\d+)\] at term (?<term>\d+)$/
+  /\b(?<node>\w+) \[logterm: (?<logTerm>\d+), index: (?<index>\d+), vote: (?<vote>\w+)\] (?:(?<grant>cast MsgVote|voted) for|rejected (?:MsgVote|(?<isOldRejection>vote)) from) (?<peer>\w+) \[logterm: (?<peerTerm>\d+), index: (?<peerIndex>\d+)\] at term (?<term>[\da-f]+)$/
 /** `1 received MsgVoteResp rejection from 2 at term 2` */
 const VOTE_REPLY_RECEIVED =
-  /\b(?<node>\w+) received MsgVoteResp (?<rejection>rejection )?from (?<peer>\w+) at term (?<term>\d+)$/
+  /\b(?<node>\w+) received (?:MsgVoteResp|vote) (?<rejection>rejection )?from (?<peer>\w+) at term (?<term>\d+)$/
 /** `1 [term: 3] received a MsgVote message with higher term from 2 [term: 4]`, or `ignored` with a `lower` term */
 const OTHER_TERM_RECEIVED =
   /\b(?<node>\w+) \[term: (?<term>\d+)\] \w+ a (?<type>Msg\w+) message with \w+ term from (?<peer>\w+) \[term: (?<peerTerm>\d+)\]$/
@@ -73,6 +81,9 @@ const BEFORE_COMMAND = /^.*?(?= Entry\w+ "|$)/s
 /** Few lines need folding, and folding them all would slow down a long log by half. */
 const NON_ASCII = /[\u0080-\uffff]/
 
+/** How much of the end of a line the report quotes. The start has only the logger's prefix. */
+const MAX_QUOTED_LENGTH = 160
+
 /** The named groups of a match. */
 type Groups = Readonly<Record<string, string>>
 
@@ -84,14 +95,20 @@ interface ServerMemory {
   members: string[] | null
   /** The known part of the log: the entries after `base`, up to `last`. */
   log: { readonly base: number; readonly last: number; readonly lastTerm: number } | null
-  /** Whether logging was switched off since the server's last line. */
+  /** Whether logging was switched off, or a line was not understood, since the server's last event. */
   followsGap: boolean
   /** Whether the server's last line is `became follower`. */
   hasJustBecomeFollower: boolean
+  /**
+   * The state on the first line of a server whose log begins in mid-run, for later lines to complete. It is `null` once
+   * the server has started or campaigned, and `undefined` before its first line.
+   */
+  openingState?: RecordedServerState | null
 }
 
 /** Parses the lines of one etcd/raft trace, which it must be given in order. */
 export class EtcdLogReader implements TraceLineReader {
+  hasSeenFormat = false
   private readonly servers = new Map<string, ServerMemory>()
   /** The server named in the current heading. */
   private headingNode: string | null = null
@@ -111,9 +128,10 @@ export class EtcdLogReader implements TraceLineReader {
 
   /** Parses a line that is a JSON object. Structured loggers wrap the usual text in its `msg` field. */
   readonly json = (object: object): LineParseResult => {
-    const { msg, ts, time } = object as Readonly<Record<string, unknown>>
-    const message = coerceToString(msg)
-    return message === undefined ? null : this.readText(message.trim(), ts ?? time)
+    const fields = object as Readonly<Record<string, unknown>>
+    const message = coerceToString(fields['msg'])
+    if (message === undefined) return this.readOtherLine(JSON.stringify(object), {})
+    return this.readText(message.trim(), fields)
   }
 
   /**
@@ -123,19 +141,37 @@ export class EtcdLogReader implements TraceLineReader {
   readonly text = (line: string): LineParseResult =>
     this.readText(NON_ASCII.test(line) ? line.replace(BEFORE_COMMAND, foldTyped) : line)
 
-  /** Without a `timestamp`, the time is looked for in front of what etcd/raft printed. */
-  private readText(line: string, timestamp?: unknown): LineParseResult {
+  /** Unless the `fields` of a JSON line give the time, it is looked for in front of what etcd/raft printed. */
+  private readText(line: string, fields: Readonly<Record<string, unknown>> = {}): LineParseResult {
     if (/^\w+:$/.test(line)) this.list = line
     if (line === 'log-level none') this.forgetServerStates()
     for (const [pattern, read] of this.patterns) {
       const match = pattern.exec(line)
       if (match?.groups === undefined) continue
-      this.at = parseLogTime(timestamp ?? line.slice(0, match.index))
+      this.hasSeenFormat = true
+      this.at = parseLogTime(fields['ts'] ?? fields['time'] ?? line.slice(0, match.index))
       return read(match.groups)
     }
     // The line matches no pattern. If it is outside a list of entries, a commit index no longer has to wait for them.
     const isListingEntries = this.list === 'Entries:'
-    return isListingEntries ? null : this.reportDeferredCommit()
+    return this.readOtherLine(line, fields) ?? (isListingEntries ? null : this.reportDeferredCommit())
+  }
+
+  /** Returns an error for a line that matches no pattern but may matter, and otherwise `null`. */
+  private readOtherLine(line: string, fields: Readonly<Record<string, unknown>>): LineParseResult {
+    if (!isAboutRaft(line, fields)) return null
+    if (isRemark(line)) {
+      this.hasSeenFormat ||= !line.startsWith('#')
+      return null
+    }
+    // The line may have changed the state of its server, which is the first that it names.
+    const node = line.split(/\s/).find((word) => this.servers.has(word))
+    if (node !== undefined)
+      Object.assign(this.memoryOf(node), { term: 0, log: null, followsGap: true, openingState: null })
+    const text = line.length > MAX_QUOTED_LENGTH ? `…${line.slice(-MAX_QUOTED_LENGTH)}` : line
+    return {
+      why: t(/* id: etcdLineNotUnderstood */ 'This line about Raft was not understood: “{text}”', { text }),
+    }
   }
 
   private readonly patterns: readonly (readonly [RegExp, (groups: Groups) => LineParseResult])[] = [
@@ -147,13 +183,15 @@ export class EtcdLogReader implements TraceLineReader {
       STORED_SNAPSHOT,
       (groups) => (this.headingNode === null ? null : this.readSnapshot(this.headingNode, groups)),
     ],
-    [RESTORED_SNAPSHOT, (groups) => this.readSnapshot(groups['node'] ?? '', groups)],
+    [RESTORED_SNAPSHOT, (groups) => this.readRestoredSnapshot(groups)],
     [ROLE_CHANGE, (groups) => this.readRoleChange(groups)],
     [START, (groups) => this.readStart(groups)],
     [VOTE_REQUEST_SENT, (groups) => this.readVoteRequest(groups)],
     [VOTE_DECISION, (groups) => this.readVote(groups)],
     [VOTE_REPLY_RECEIVED, (groups) => this.readVoteReply(groups)],
     [OTHER_TERM_RECEIVED, (groups) => this.readOtherTerm(groups)],
+    [QUORUM_LOST, (groups) => this.readQuorumLost(groups)],
+    [LEADER_LOST, (groups) => this.readLeaderLost(groups)],
     [STATUS, (groups) => this.readStatus(groups)],
     [DROPPED_APPEND, (groups) => this.readStatus({ ...groups, role: 'leader' })],
     [CONFIGURATION, (groups) => this.readConfiguration(groups)],
@@ -229,6 +267,12 @@ export class EtcdLogReader implements TraceLineReader {
     return deferred && this.createLine(deferred.node, 'state', { commit: deferred.commit })
   }
 
+  private readRestoredSnapshot({ node = '', isFull, ...groups }: Groups): LineParseResult {
+    // Since version 3.4, the short form only repeats the full one.
+    const isRepeat = isFull === undefined && this.memoryOf(node).log?.base === Number(groups['index'])
+    return isRepeat ? null : this.readSnapshot(node, groups)
+  }
+
   private readSnapshot(node: string, groups: Groups): LineParseResult {
     const snapshot = { index: Number(groups['index']), term: Number(groups['logTerm']) }
     this.memoryOf(node).log = { base: snapshot.index, last: snapshot.index, lastTerm: snapshot.term }
@@ -245,6 +289,9 @@ export class EtcdLogReader implements TraceLineReader {
     if (!this.hasHeadings) server.log = null
     if (role === 'candidate')
       return this.createLine(node, 'timeout', { term: Number(term), role, vote: node })
+    // A leader that loses its quorum keeps its term, which only this line shows.
+    if (server.openingState?.role === 'leader' && server.openingState.term === undefined)
+      Object.assign(server.openingState, { term: Number(term) })
     const entersNewTerm = server.term > 0 && Number(term) > server.term
     const line = this.createLine(node, 'state', {
       term: Number(term),
@@ -253,6 +300,23 @@ export class EtcdLogReader implements TraceLineReader {
     })
     server.hasJustBecomeFollower = role === 'follower'
     return line
+  }
+
+  private readQuorumLost({ node = '' }: Groups): LineParseResult {
+    const line = this.createLine(node, 'state', {})
+    this.revealLeader(node)
+    return { ...line, hasLostQuorum: true }
+  }
+
+  private readLeaderLost({ node = '', leader }: Groups): null {
+    if (leader === node) this.revealLeader(node)
+    return null
+  }
+
+  /** Notes that a server has been the leader. If no line shows its election, it already was at its first line. */
+  private revealLeader(node: string): void {
+    const { openingState } = this.memoryOf(node)
+    if (openingState && openingState.role === undefined) Object.assign(openingState, { role: 'leader' })
   }
 
   private readStatus({ node = '', role, term }: Groups): LineParseResult {
@@ -280,8 +344,19 @@ export class EtcdLogReader implements TraceLineReader {
     return { ...this.createLine(node, 'send', state), peer, message }
   }
 
-  private readVote({ node = '', peer = '', verb, vote, ...groups }: Groups): LineParseResult {
-    const [term, granted] = [Number(groups['term']), verb === 'cast']
+  private readVote({
+    node = '',
+    peer = '',
+    grant,
+    isOldRejection,
+    vote,
+    ...groups
+  }: Groups): LineParseResult {
+    const granted = grant !== undefined
+    // A candidate of version 2.0 prints its term in hexadecimal here.
+    const knownTerm = this.memoryOf(node).term
+    const isHexadecimal = isOldRejection !== undefined && groups['term'] === knownTerm.toString(16)
+    const term = isHexadecimal ? knownTerm : Number(groups['term'])
     const last = { index: Number(groups['peerIndex']), term: Number(groups['peerTerm']) }
     // A test's output shows each appended entry, so a log that is already known needs no update.
     const log = this.hasHeadings && this.memoryOf(node).log ? undefined : this.readLastEntry(node, groups)
@@ -311,9 +386,11 @@ export class EtcdLogReader implements TraceLineReader {
   private readOtherTerm({ node = '', peer = '', type = '', term, peerTerm }: Groups): LineParseResult {
     // A test also prints the message itself.
     if (this.hasHeadings) return null
-    // The term of a PreVote need not be its sender's.
-    const sendersTerm = type.startsWith('MsgPreVote') ? null : Number(peerTerm)
-    const message = { kind: 'Other', name: type, term: sendersTerm, isKnown: true } as const
+    // The term of a PreVote, or of a granted one, need not be its sender's. Only a refusal makes a server adopt it.
+    const isRefusal = Number(peerTerm) > Number(term) && type === 'MsgPreVoteResp'
+    const sendersTerm = type.startsWith('MsgPreVote') && !isRefusal ? null : Number(peerTerm)
+    const standsFor = findRpcKind(type)
+    const message = { kind: 'Other', name: type, term: sendersTerm, isKnown: true, standsFor } as const
     return { ...this.createLine(node, 'recv', { term: Number(term) }), peer, message }
   }
 
@@ -363,6 +440,9 @@ export class EtcdLogReader implements TraceLineReader {
       hasJustBecomeFollower: false,
     })
     const state = server.log === null ? { ...given, members, log: null, commit: null } : { ...given, members }
+    const hasStartedOrCampaigned = event === 'start' || (given.role ?? 'follower') !== 'follower'
+    if (hasStartedOrCampaigned) server.openingState = null
+    else if (server.openingState === undefined) server.openingState = state
     const emptyFields = {
       peer: null,
       message: null,

@@ -1,6 +1,7 @@
 // Converts etcd/raft's messages to the paper's RPCs, for the readers of its text log and of its state trace. etcd has
 // one struct for all messages, so the meaning of `index` and `logTerm` depends on `type`.
 
+import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { RecordedLogEntry, TraceMessage } from '../events/parsed-line.ts'
 
 /** The ID that etcd/raft prints as the vote of a server that has not voted. */
@@ -42,4 +43,13 @@ export function convertEtcdMessage(message: EtcdMessage): TraceMessage {
     default:
       return { kind: 'Other', name: type, term, isKnown: true }
   }
+}
+
+/** Returns the RPC that a type of message stands for, if it is one of the paper's or of the thesis. */
+export function findRpcKind(type: string): MessageKind | undefined {
+  if (type === 'MsgHeartbeatResp') return 'AppendEntriesReply'
+  if (type === 'MsgTimeoutNow') return 'TimeoutNow'
+  const unknownFields = { term: 0, logTerm: 0, index: 0, commit: 0, reject: false, entries: null }
+  const { kind } = convertEtcdMessage({ type, ...unknownFields })
+  return kind === 'Other' ? undefined : kind
 }

@@ -187,6 +187,7 @@ class LineConverter {
         id: line.id,
         index: this.convertIndex(line),
         command: line.command,
+        ...(line.hasLostQuorum && { hasLostQuorum: true }),
       }
       latestByServer[node] = { event, line }
       return event

@@ -23,12 +23,13 @@ const NOT_PLACED = Number.POSITIVE_INFINITY
 /** Returns the indexes of `events` in chronological order, with each send before its receive. */
 export function computeCausalOrder(
   events: readonly TraceEvent[],
-  { senders, isInOrder }: SendReceivePairing,
+  { senders, termCauses, isInOrder }: SendReceivePairing,
 ): Int32Array {
   const order = Int32Array.from(events, (_, index) => index)
   if (isInOrder) return order
   const queues = createQueues(events)
   const causes = findCauses(events, senders)
+  for (const [effect, cause] of termCauses) causes[effect] = cause
   // The first merge finds out how far each clock lags, and the second applies that from the first event on.
   merge(events, causes, queues, order)
   for (const queue of queues) queue.placedCount = 0

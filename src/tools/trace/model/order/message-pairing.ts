@@ -4,6 +4,7 @@
 
 import type { TraceEvent } from '../events/event.ts'
 import { isReplyMessage, type TraceMessage } from '../events/parsed-line.ts'
+import { findTermCauses } from './term-causes.ts'
 
 /** Stands in `senders` for an event that receives no message, or whose message has no matching `send` line. */
 export const NO_SENDER = -1
@@ -12,6 +13,8 @@ export const NO_SENDER = -1
 export interface SendReceivePairing {
   /** For each event, the index of the event (not of the server) that sent its message, or `NO_SENDER`. */
   readonly senders: Int32Array
+  /** See `findTermCauses`. */
+  readonly termCauses: ReadonlyMap<number, number>
   /** Whether the file is in chronological order, allowing for a few mispaired messages. */
   readonly isInOrder: boolean
   /** All messages, in groups whose members cannot be told apart. */
@@ -32,7 +35,9 @@ const MAX_REVERSED_PERCENT = 5
 /** Pairs sends and receives by `id`, or else by sender, receiver and content. Duplicates can share one send. */
 export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceivePairing {
   const identicalMessages = groupIdenticalMessages(events)
-  const isInOrder = looksChronological(events) && isCausal(identicalMessages)
+  const termCauses = findTermCauses(events)
+  const areTermsInOrder = [...termCauses].every(([effect, cause]) => cause < effect)
+  const isInOrder = areTermsInOrder && looksChronological(events) && isCausal(identicalMessages)
   const senders = new Int32Array(events.length).fill(NO_SENDER)
   for (const { sendEvents, receiveEvents } of identicalMessages) {
     let nextUnpaired = 0
@@ -43,7 +48,7 @@ export function pairSendsWithReceives(events: readonly TraceEvent[]): SendReceiv
       nextUnpaired = position + 1
     }
   }
-  return { senders, isInOrder, identicalMessages }
+  return { senders, termCauses, isInOrder, identicalMessages }
 }
 
 /**

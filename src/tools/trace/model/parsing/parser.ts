@@ -57,13 +57,15 @@ const UNKNOWN_FORMAT = { why: t('The line is neither a JSON object nor in a know
 interface FormatReader {
   readonly format: ParsedTrace['format']
   readonly reader: TraceLineReader
+  /** For a text log: the lines so far that are unreadable if the trace turns out to be one. Most others are unrelated. */
+  readonly unreadable: UnreadableLine[]
 }
 
 /** A streaming trace parser that detects the format. Call `write` with each chunk of text, then `end`. */
 export class TraceParser {
   private readonly mapping: TraceMapping
   private readonly lines: NumberedTraceLine<TraceMessage | RawTraceMessage>[] = []
-  private readonly unreadable: UnreadableLine[] = []
+  private unreadable: UnreadableLine[] = []
   private readonly files: { name: string; firstLine: number }[] = []
   private readonly serverNames = new Set<string>()
   /** The servers whose latest line could not be read. */
@@ -72,6 +74,7 @@ export class TraceParser {
   private readers: FormatReader[] = Object.entries(TRACE_FORMATS).map(([format, Reader]) => ({
     format: format as ParsedTrace['format'],
     reader: new Reader(),
+    unreadable: [],
   }))
   /** The number of the latest line, counting from 1. */
   private lineNumber = 0
@@ -100,6 +103,8 @@ export class TraceParser {
   /** Finishes parsing, then infers the conventions and normalizes the trace. */
   end(): ParsedTrace {
     this.finishFile()
+    const seen = this.readers.find(({ reader }) => reader.hasSeenFormat)
+    if (seen !== undefined) this.settleFormat(seen)
     const { files, unreadable } = this
     const format = this.readers[0]?.format ?? 'native'
     const isNative = format === 'native'
@@ -176,13 +181,14 @@ export class TraceParser {
     for (const candidate of this.readers) {
       const parsed = readWith(candidate.reader, content)
       if (parsed === undefined) continue
-      if (parsed === null) {
-        // This reader sees nothing about Raft in the line. That settles it only if the trace is in its format.
-        if (isFormatKnown) return null
-      } else if ('node' in parsed) {
+      if (isFormatKnown) return parsed
+      if (parsed === null) continue
+      if ('node' in parsed) {
         this.settleFormat(candidate)
         return parsed
-      } else firstError ??= parsed
+      }
+      if (candidate.reader.text === undefined) firstError ??= parsed
+      else candidate.unreadable.push({ line: this.lineNumber, why: parsed.why })
     }
     // UTF-16 without a byte order mark has a zero byte beside each ASCII character.
     return firstError ?? (typeof content === 'string' && content.includes('\0') ? NOT_UTF_8 : UNKNOWN_FORMAT)
@@ -192,8 +198,7 @@ export class TraceParser {
   private settleFormat(detected: FormatReader): void {
     if (this.readers.length === 1) return
     this.readers = [detected]
-    // A text log contains unrelated lines, so the earlier ones were not errors.
-    if (detected.reader.text !== undefined) this.unreadable.length = 0
+    if (detected.reader.text !== undefined) this.unreadable = detected.unreadable
   }
 }
 

@@ -39,29 +39,20 @@ export function deriveReplayFacts(replay: TraceReplay, eventIndex: number): read
   }
   const context = { ...event, replay, eventIndex, server }
   if (before === after) return replyFacts(context)
-  const facts = deriveStateFacts(observe(context), replyFacts(context))
+  const facts = deriveStateFacts(observe(context), [...lostQuorumFacts(context), ...replyFacts(context)])
   return facts.map((fact) => markRepeatedCommit(fact, context))
 }
 
 /** Describes an event in the form that `deriveStateFacts` needs to turn a change of state into facts. */
-function observe({
-  server,
-  before,
-  after,
-  kind,
-  message,
-  peer,
-  replay,
-  eventIndex,
-}: ReplayedEvent): ObservedTransition {
+function observe(event: ReplayedEvent): ObservedTransition {
+  const { server, before, after, kind, replay, eventIndex } = event
   const eventCountAfter = eventIndex + 1
-  const isReceived = kind === 'recv' && message !== null && message.kind !== 'Other' && peer !== NO_PEER
   return {
     server,
     before,
     after,
     isTimeout: kind === 'timeout',
-    received: isReceived ? { kind: message.kind, term: message.term, from: nodeIndexToServerId(peer) } : null,
+    received: findDeposingMessage(event) ?? findReceivedMessage(event),
     findLeader: () => replay.leaderAt(eventIndex),
     countVotes: () => ({
       voters: replay.votersOf(eventIndex),
@@ -69,6 +60,41 @@ function observe({
     }),
     listHolders: (log, index) => replay.holdersOf(log, index, eventCountAfter),
   }
+}
+
+function findReceivedMessage({ kind, message, peer }: TraceEvent): ObservedTransition['received'] {
+  if (kind !== 'recv' || message === null || peer === NO_PEER) return null
+  const rpcKind = message.kind === 'Other' ? message.standsFor : message.kind
+  return rpcKind === undefined ? null : { kind: rpcKind, term: message.term, from: nodeIndexToServerId(peer) }
+}
+
+/**
+ * Returns the message whose term ends a leadership or a campaign at this event, if it was logged before its effect, as
+ * by etcd and CCF.
+ */
+function findDeposingMessage({ before, after, replay, eventIndex }: ReplayedEvent) {
+  const isDeposed = before.role !== 'follower' && after.role === 'follower' && after.term !== before.term
+  const previous = isDeposed ? replay.previousEvent(eventIndex) : undefined
+  const received = previous?.isLoggedBeforeHandling ? findReceivedMessage(previous) : null
+  return received?.term === after.term ? received : null
+}
+
+/** Returns a fact if a leader steps down here because it has lost its quorum. */
+function lostQuorumFacts({ server, before, after, replay, eventIndex }: ReplayedEvent): ServerFact[] {
+  if (before.role !== 'leader' || after.role !== 'follower' || after.term === null) return []
+  if (!replay.previousEvent(eventIndex)?.hasLostQuorum) return []
+  // The fact names the voters that the leader still heard from. That is nobody if one would have made a majority.
+  const isOneEnough = after.members !== null && after.members.length <= 3
+  if (!isOneEnough) return []
+  return [
+    {
+      kind: 'SteppedDown',
+      rule: 'Thesis §6.2',
+      server,
+      term: after.term,
+      why: { kind: 'NoQuorum', heard: [] },
+    },
+  ]
 }
 
 /**
