@@ -33,6 +33,9 @@ const WAIT_TIMEOUT_MICROS = millis(4000)
 /** The delay that keeps a message in flight until it is released. Longer than any scripted run. */
 const HOLD_DELAY_MICROS = millis(20_000)
 
+/** A server reaches any term up to this one by timing out once for each term. */
+const MAX_TERM_BY_TIMEOUTS = 99
+
 /** Thrown when a `ScriptedCluster` does not reach the state that its caller is waiting for. */
 export class ScriptDivergedError extends Error {}
 
@@ -120,10 +123,17 @@ export class ScriptedCluster {
     this.timeOut(candidate)
   }
 
-  /** Isolates a server and makes it time out until it reaches `term`. */
+  /**
+   * Isolates a server and makes it time out until it reaches `term`. On the way to a high term, one edit stands for all
+   * but the last timeout, which leaves the same state and keeps the script short.
+   */
   raiseTerm(server: ServerId, term: Term): void {
     if (this.server(server).currentTerm >= term) return
     this.connect([server])
+    if (term > MAX_TERM_BY_TIMEOUTS && this.server(server).currentTerm < term - 2) {
+      this.restartIfLeader(server)
+      this.intervene({ kind: 'SetVariable', server, name: 'currentTerm', value: term - 1 })
+    }
     while (this.server(server).currentTerm < term) this.timeOut(server)
   }
 

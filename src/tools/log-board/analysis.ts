@@ -58,6 +58,11 @@ export function buildWatchHowScenario(
       ),
       withSimulatorNames(board, () => describeAddedServers(board, enteredCount)),
       describeSimulatorDifferences(board),
+      scenario.script.some(({ act }) => act.kind === 'SetVariable')
+        ? t(
+            /* id: boardSkipsElections */ 'To skip a long series of failed elections, this run sets a server’s term directly.',
+          )
+        : '',
     ),
   }
   const conclusion: ScenarioStep = {

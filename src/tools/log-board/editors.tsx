@@ -1,3 +1,4 @@
+import { range, sort } from 'd3-array'
 import { Trash2 } from 'lucide-react'
 import { type CSSProperties, useState } from 'react'
 import {
@@ -10,7 +11,7 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { clamp } from '#core/base/clamp.ts'
-import { MAX_SERVERS, type ServerId, serverId, type Term, term } from '#core/base/ids.ts'
+import { MAX_SERVERS, type ServerId, serverId, term } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
@@ -43,6 +44,8 @@ const MAX_TERM_CHOICES = 7
 const MIN_TERM_CHOICES = 5
 /** How many terms beyond the highest one on the board are offered for a server's currentTerm. */
 const EXTRA_CURRENT_TERMS = 3
+/** How far from a term on the board those choices reach otherwise. */
+const NEARBY_TERMS = 50
 
 /** Buttons that change the selected entry's term or remove the entry. */
 export function LogEntryToolbar({ board, cell, onChange }: Props) {
@@ -176,11 +179,12 @@ export function ClusterEditor({ board, onChange }: Omit<Props, 'cell'>) {
   )
 }
 
-function listCurrentTermChoices(board: LogBoardState): Term[] {
-  const latest = Math.max(0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0]))
-  return Array.from({ length: Math.min(MAX_LOG_BOARD_TERM, latest + EXTRA_CURRENT_TERMS) }, (_, i) =>
-    term(i + 1),
-  )
+/** Returns the terms on the board and those near them, in ascending order. */
+function listCurrentTermChoices(board: LogBoardState): number[] {
+  const used = new Set([0, ...board.flatMap(({ log, currentTerm }) => [...log, currentTerm ?? 0])])
+  const highest = Math.min(MAX_LOG_BOARD_TERM, Math.max(...used) + EXTRA_CURRENT_TERMS)
+  const near = [...used].flatMap((center) => range(center - NEARBY_TERMS, center + NEARBY_TERMS + 1))
+  return sort(new Set(near.filter((choice) => choice >= 1 && choice <= highest)))
 }
 
 /** Edits each server's label, currentTerm and votedFor. All may be left unspecified. */

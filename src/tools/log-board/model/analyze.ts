@@ -14,7 +14,7 @@ import {
   type LogBoardState,
 } from '#analysis/logs/board.ts'
 import { buildExampleRun, type ExampleRun } from './example-run.ts'
-import { findLeaderHistoryProducingLogs, MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS } from './history.ts'
+import { findLeaderHistoryProducingLogs, isSearchExact } from './history.ts'
 import { findLargerCluster, type LargerCluster } from './larger-cluster.ts'
 import {
   findHistoryReachingCommitIndex,
@@ -117,7 +117,7 @@ function statusesOfPrefix(board: LogBoardState, { server, log }: MajorityPrefix)
   const fillerCount = getLogBoardNumbering(board).placeholderCount
   const unsearchedLength = Math.max(commitIndex, fillerCount)
   while (statuses.length < unsearchedLength) statuses.push(null)
-  const isExact = board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS
+  const isExact = isSearchExact(board)
   // Go backward: committing an entry commits all earlier ones, so `mayBeCommitted` stays true once it is set.
   let mayBeCommitted = false
   for (let index = log.length; index > unsearchedLength; index--) {

@@ -96,6 +96,7 @@ export function findLeaderHistoryProducingLogs(
   const hasVotes = board.some(({ votedFor }) => votedFor !== null)
   const passes: readonly PriorLogs[] = hasVotes ? ['nothing', 'logs', 'lost entries'] : ['nothing']
   for (const priorLogs of passes) {
+    if (priorLogs === 'lost entries' && hasTooManyTermsForVotes(board)) break
     const history = new HistorySearch(board, constraints, priorLogs).result()
     if (history !== null) return history
   }
@@ -124,7 +125,26 @@ export function findUnwinnableElection(board: LogBoardState): UnwinnableElection
 }
 
 /** The largest cluster for which the log board can always tell whether Raft can produce the given logs. */
-export const MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS = 5
+const MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS = 5
+/** The most `relevantTerms` among which to look for lost entries. The time grows with at least their square. */
+const MAX_TERMS_WITH_VOTES = 110
+
+/** Whether the board has votes, and too many different terms to try every history that could explain them. */
+export function hasTooManyTermsForVotes(board: LogBoardState): boolean {
+  if (board.every(({ votedFor }) => votedFor === null)) return false
+  const maxTerms = board.map(({ currentTerm }) => currentTerm ?? Infinity)
+  return (
+    relevantTerms(
+      board.map(({ log }) => log),
+      maxTerms,
+    ).length > MAX_TERMS_WITH_VOTES
+  )
+}
+
+/** Whether a failed search proves that there is no history. */
+export const isSearchExact = (board: LogBoardState): boolean =>
+  board.length <= MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS && !hasTooManyTermsForVotes(board)
+
 /** In a larger cluster, the search gives up after this many attempts to undo a term. */
 const MAX_ATTEMPTS = 20_000
 

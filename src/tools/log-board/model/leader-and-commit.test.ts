@@ -92,7 +92,7 @@ describe('pasted text', () => {
       'A term on a line by itself is read as the leader’s term. Add a line that names the leader, such as “leader: S1”.',
     ],
     ['term 3\n1 leader term 2', 'The leader’s term is given as both 2 and 3.'],
-    ['1 leader term 0', 'The leader’s term must be between 1 and 99.'],
+    ['1 leader term 0', 'The leader’s term must be between 1 and 999,000.'],
     ['1 commit x', 'The commit index must be a number from 0 to 30, such as “commit 2”.'],
     ['index 1 2 4\n1 1 1', 'The indexes must be consecutive numbers, such as 1 2 3 or 10 11 12.'],
     ['(a) 1\nA: 1', 'There are two logs for A. Start each line with its own label, as in “S1: 1 1 2”.'],

@@ -15,7 +15,7 @@ import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import {
   findLeaderHistoryProducingLogs,
   findUnwinnableElection,
-  MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS,
+  isSearchExact,
   type UnwinnableElection,
 } from './history.ts'
 import {
@@ -95,7 +95,7 @@ export function findUnreachableLogsReason(board: LogBoardState): UnreachableLogs
     checkCandidates(board),
   ].filter((reason) => reason !== null)
   const directReason = reasons.find(holdsForAnyClusterSize) ?? reasons[0] ?? null
-  if (directReason !== null || board.length > MAX_SERVERS_FOR_EXACT_LOG_ANALYSIS) return directReason
+  if (directReason !== null || !isSearchExact(board)) return directReason
   return findReasonBySearching(board)
 }
 

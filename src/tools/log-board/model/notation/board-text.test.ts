@@ -48,7 +48,10 @@ test.each([
     'S1: “x” is not a term. Enter each log on its own line, as in “S1: 1 1 2”, or with commands, “S1: 1:A 1:B 2:C”.',
   ],
   ['1\n1 0', 'S2: An entry’s term must be at least 1.'],
-  ['112', 'S1: Term 112 is too high. Separate the terms with spaces: 1 1 2.'],
+  [
+    '112',
+    'S1: “112” may be one term or several. Separate the terms with spaces: 1 1 2. For a single term, write T112.',
+  ],
   ['S1: 1\nS1: 2', 'There are two logs for S1. Start each line with its own label, as in “S1: 1 1 2”.'],
   ['1\n'.repeat(10), 'There are 10 logs, but a cluster can have at most 9 servers.'],
   ['1 '.repeat(31), 'S1: The log has 31 entries, but the limit is 30.'],

@@ -32,6 +32,7 @@ import {
 } from './board-error.ts'
 import { type BoardLine, splitBoardLine } from './board-line.ts'
 import { listShownEntries } from './commands.ts'
+import { mayBeDigitRun } from './digit-runs.ts'
 import { anyOf } from './entry-tokens.ts'
 import { rewriteGoStructs } from './go-structs.ts'
 import { extractIndexRow } from './index-row.ts'
@@ -376,7 +377,7 @@ function withLeader(servers: LogBoardState, leader: number, { notes }: BoardText
     if (s !== leader) return server
     const currentTerm = server.currentTerm ?? suggestLeaderTerm(servers, serverId(s + 1))
     if (currentTerm === 0 || currentTerm > MAX_LOG_BOARD_TERM)
-      fail(t('The leader’s term must be between 1 and {limit}.', { limit: MAX_LOG_BOARD_TERM }))
+      fail(t('The leader’s term must be between 1 and {limit, number}.', { limit: MAX_LOG_BOARD_TERM }))
     if (server.currentTerm === null)
       notes.add(t('The leader’s term is not given, so it is assumed to be {term}.', { term: currentTerm }))
     return { ...server, currentTerm, isLeader: true }
@@ -488,7 +489,8 @@ export function formatClusterLogs(board: LogBoardState): string {
 
 function formatServerLine(server: LogBoardServer, s: number, board: LogBoardState): string {
   const { currentTerm, votedFor, up, label, isLeader, commitIndex } = server
-  const log = listShownEntries(board, s).map(formatEntry).join(' ') || '-'
+  const entries = listShownEntries(board, s).map(formatEntry)
+  const log = (mayBeDigitRun(entries) ? entries.map((entry) => `T${entry}`) : entries).join(' ') || '-'
   const parts = [`${getServerLabel(board, s + 1)}:`, log]
   if (isLeader && label !== 'leader') parts.push('leader')
   if (currentTerm !== null) parts.push(`term ${currentTerm}`)

@@ -100,7 +100,10 @@ export function decodeClusterLogsFromUrl(encoded: string): ClusterLogsParseResul
     extras.push({ label, commands: commands.split('-').map(unescapeText) })
     const parts = [
       `S${s + 1}:`,
-      terms === '0' ? '-' : terms.split(terms.includes('-') ? '-' : '').join(' '),
+      // `T112` cannot be mistaken for three terms.
+      terms === '0' || terms === '-'
+        ? '-'
+        : terms.replace(terms.includes('-') ? /-?(\d+)/g : /(\d)/g, ' T$1'),
       currentTerm && `term ${currentTerm}`,
       vote && `vote ${vote === '0' ? 'none' : vote}`,
       down && 'down',

@@ -9,17 +9,19 @@ import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { type BoardTextContext, BoardTextError, fail, failAtServer } from './board-error.ts'
 import type { BoardLine } from './board-line.ts'
 import { normalizeEntryCommand, readEntryCommand } from './commands.ts'
+import { checkDigitRuns, noteDigitRun } from './digit-runs.ts'
 import type { EntryToken, WrittenEntry } from './entry-tokens.ts'
 import type { IndexRow } from './index-row.ts'
 import { hasCommandPairs, hasMarkedOrder, type IndexedEntry, offerCommandPairs, orderPairs } from './pairs.ts'
 
 /** The maximum number of entries that the log board shows for each server. */
 export const MAX_LOG_BOARD_ENTRIES = 30
-/** The highest Raft term that the user can enter in the log board. */
-export const MAX_LOG_BOARD_TERM = 99
+/**
+ * The highest Raft term that the user can enter in the log board. A scenario can start in terms up to a million, and the
+ * run that explains a board may need a few more terms than the board shows.
+ */
+export const MAX_LOG_BOARD_TERM = 999_000
 const MAX_FIRST_INDEX = 999_999_999
-/** How many digits of an oversized term its error message spells out as separate terms. */
-const MAX_DIGITS_IN_EXAMPLE = 6
 
 /** An entry as the user typed it: its text, and its numbers and command, which are still strings. */
 type Entry = EntryToken & WrittenEntry
@@ -122,8 +124,8 @@ function readEntries(
         : { term: parseTerm(term, 1, nameOf(s)), command: readCommand(writtenLogs[s]?.[i]?.command) },
     ),
   )
-  if (indexRow === null && logs.every(({ length }) => length <= 1))
-    noteTwoDigitTerm(writtenLogs.flat(), context)
+  checkDigitRuns(writtenLogs, names, indexRow)
+  if (indexRow === null && logs.every(({ length }) => length <= 1)) noteDigitRun(writtenLogs.flat(), context)
   return { logs, firstIndex: hasDummy ? 1 : first }
 }
 
@@ -145,13 +147,6 @@ function assignIndexes(
   if (indexRow !== null) checkAlignment(lines, names, indexRow)
   const firstIndex = indexRow?.first ?? 1
   return writtenLogs.map((log) => log.map(({ numbers: [term = ''] }, i) => ({ index: firstIndex + i, term })))
-}
-
-/** Warns that a log such as `12` was read as one entry, because it may have been meant as `1 2`. */
-function noteTwoDigitTerm(entries: readonly Entry[], { notes }: BoardTextContext): void {
-  const token = entries.find(({ text }) => /^\d\d$/.test(text))?.text
-  if (token !== undefined)
-    notes.add(t('“{token}” was read as a single term. Separate entries with spaces.', { token }))
 }
 
 /**
@@ -360,10 +355,11 @@ export function parseTerm(token: string, min: 0 | 1, server: string): Term {
   if (!/^\d+$/.test(token)) failAtServer(server, describeNonEntry({ kind: 'invalid', text: token }))
   if (Number(token) < min) failAtServer(server, t('An entry’s term must be at least 1.'))
   if (Number(token) <= MAX_LOG_BOARD_TERM) return term(Number(token))
-  // A term such as `112` may be the log `1 1 2` without its spaces, so suggest that.
-  const example = [...token].slice(0, MAX_DIGITS_IN_EXAMPLE).join(' ')
   failAtServer(
     server,
-    t('Term {term} is too high. Separate the terms with spaces: {example}.', { term: token, example }),
+    t(
+      /* id: termTooHigh */ 'Term {term} is too high. The limit is {limit, number}. If these are several terms, separate them with spaces.',
+      { term: token, limit: MAX_LOG_BOARD_TERM },
+    ),
   )
 }

@@ -8,6 +8,7 @@ import { formatNodeName, MAX_SERVERS, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { LogBoardAnalysis } from '../analyze.ts'
+import { hasTooManyTermsForVotes } from '../history.ts'
 import { holdsForAnyClusterSize } from '../unreachable.ts'
 import { summarizeRunThatProducesLogs } from './answers.ts'
 import { formatServerList, withServerLabels } from './server-labels.ts'
@@ -85,6 +86,13 @@ function describeOwnCluster(analysis: LogBoardAnalysis, board: LogBoardState): s
   if (analysis.kind === 'undecided')
     return [
       t('The search found no run that reaches this state with only the servers shown, but one may exist.'),
+      ...(hasTooManyTermsForVotes(board)
+        ? [
+            t(
+              /* id: tooManyTermsForVotes */ 'These logs have too many different terms to check every vote. Leave out the votes or some entries.',
+            ),
+          ]
+        : []),
     ]
   return [
     analysis.replay.matchesCommitIndex
