@@ -116,6 +116,8 @@ const MIN_LABEL_WIDTH_EM = { below: 1.8, beside: 3 } as const
 const MAX_LABEL_FILL = 0.92
 /** A term on its own stops growing once the entry is this many times as high as it is wide. */
 const MAX_TERM_ASPECT = 1.3
+/** A term on its own is at most as wide as this many digits of full size, which keeps it clear of the entry's border. */
+const MAX_TERM_DIGITS = 2.2
 /** An entry whose height is less than this, in ems, has no text. */
 const MIN_HEIGHT_EM = 0.9
 
@@ -146,7 +148,8 @@ function drawProbe(props: Props) {
 function drawTermAlone(props: Props) {
   const { term, width, height } = props
   const share = FONT_SHARE.termAlone * Math.min(1, (MAX_TERM_ASPECT * width) / height)
-  return <CenteredText {...props} text={formatEntryTerm(term)} share={share} />
+  const text = formatEntryTerm(term)
+  return <CenteredText {...props} text={text} share={share * Math.min(1, MAX_TERM_DIGITS / text.length)} />
 }
 
 /** Draws the command below the term or, in a flat entry, beside it. Returns `null` without a command or space. */
