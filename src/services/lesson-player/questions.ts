@@ -127,6 +127,7 @@ async function revealElectionWinners(run: Run, step: LessonStep): Promise<void> 
 /**
  * Handles a lesson's Next button: reveals the answer to an open question, skips to the end of a goal's
  * solution or of a successful attempt, or else moves to the next step. Returns false if there is nothing to do.
+ * A press before a question is shown is ignored, because it would forfeit the question.
  */
 export function revealAnswerOrAdvance(run: Run): boolean {
   const state = getLessonStore(run).getState()
@@ -140,7 +141,8 @@ export function revealAnswerOrAdvance(run: Run): boolean {
     void run.player.seek(state.attempt.goalAhead)
     return true
   }
-  if (!hasUnrevealedAnswer(state) || !isAtOrSeekingStep(run, state)) return goToAdjacentStep(run, 1)
+  if (isQuestionLoading(run, state)) return true
+  if (!hasUnrevealedAnswer(state) || !isAtStep(run, state)) return goToAdjacentStep(run, 1)
   void revealAnswer(run)
   return true
 }
@@ -151,6 +153,12 @@ export function hasUnrevealedAnswer({ lesson, index, isAnswerRevealed }: LessonS
   // In homework, a goal comes without its solution, so there is nothing to reveal.
   if (question?.kind === 'goal' && question.solution.length === 0 && !question.isImpossible) return false
   return question !== null && !isAnswerRevealed
+}
+
+/** Whether playback is still jumping to a step with an unanswered question, as after a reload. */
+export function isQuestionLoading(run: Run, state: LessonState): boolean {
+  if (!hasUnrevealedAnswer(state) || state.isPlayingToStep) return false
+  return state.isSeeking || (isAtOrSeekingStep(run, state) && !isAtStep(run, state))
 }
 
 /** Whether a run's lesson is at, or moving to, a step with an unanswered question. */

@@ -7,13 +7,14 @@ import {
   finishLesson,
   getCurrentStep,
   goToAdjacentStep,
-  isAtOrSeekingStep,
+  isAtStep,
   type LessonState,
 } from '#services/lesson-player/lesson-state.ts'
 import {
   getOpenGoal,
   hasUnrevealedAnswer,
   isAwaitingAnswer,
+  isQuestionLoading,
   revealAnswerOrAdvance,
 } from '#services/lesson-player/questions.ts'
 import { returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
@@ -110,16 +111,17 @@ function ForwardButton({
   const isAtStep = useIsAtStep()
   const isAtEnd = useIsAtEnd()
   const isFinished = useLessonState((state) => state.isFinished)
-  const actsOnQuestion = useLessonPlayback(isAtOrSeekingStep)
-  const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && actsOnQuestion
+  const isLoading = useLessonPlayback(isQuestionLoading)
+  const mustAnswerFirst = useLessonState(isAwaitingAnswer) && requiresAnswer && isAtStep
   const nextLabel = useLessonPlayback(getNextLabel)
   const variant = useLessonState(hasOpenTask) ? 'plain' : 'primary'
-  if (!isAtEnd)
+  if (!isAtEnd || isLoading)
     return (
       <Button
         variant={variant}
         className="step-forward"
         data-default-button={hotkey}
+        disabled={isLoading || mustAnswerFirst}
         disabledReason={mustAnswerFirst ? ANSWER_REQUIRED_MESSAGE : null}
         onClick={() => revealAnswerOrAdvance(run)}
         hotkey={hotkey}
@@ -150,10 +152,10 @@ function ForwardButton({
 /** Whether playback has reached the last step, and no answer is waiting to be revealed there. */
 function useIsAtEnd(): boolean {
   const stepIndex = useStepIndex()
-  const actsOnQuestion = useLessonPlayback(isAtOrSeekingStep)
+  const isAtStep = useIsAtStep()
   const lastIndex = useLessonState((state) => state.lesson.steps.length - 1)
   const isOnItsWay = useLessonState(canSkipAhead)
-  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && actsOnQuestion
+  const hasOpenQuestion = useLessonState(hasUnrevealedAnswer) && isAtStep
   return stepIndex === lastIndex && !isOnItsWay && !hasOpenQuestion
 }
 
@@ -169,7 +171,7 @@ export function getNextLabel(run: Run, state: LessonState): string {
   const { isAnswerRevealed, chosenAnswers } = state
   const question = getCurrentStep(state)?.question ?? null
   if (canSkipAhead(state)) return t('Skip ahead')
-  if (!isAtOrSeekingStep(run, state) || question === null) return t('Next')
+  if (!isAtStep(run, state) || question === null) return t('Next')
   if (isAnswerRevealed) return t('Next')
   if (question.kind === 'what if') return t('Compare runs')
   if (question.kind === 'goal') return question.isImpossible ? t('Give up') : t('Show me')

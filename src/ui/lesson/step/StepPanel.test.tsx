@@ -22,6 +22,7 @@ import {
   type LessonState,
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
+import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { resolveLessonStep } from '#services/lessons/load-lesson.ts'
 import { RunContext } from '../../components/hooks/run-context.ts'
@@ -217,14 +218,26 @@ describe('moving through a lesson', () => {
     expect(isAnswerShown()).toBe(false)
   })
 
-  test.for([2, 3])('nor does the button while step 2 of %i is still being simulated', async (count) => {
-    const steps = ['## A\n> at: 5 ms\n\nOne.', `## B\n> at: 9 ms\n\n${QUESTION}`, '## C\n\nTwo.']
-    const run = await renderLesson(parse(...steps.slice(0, count)), 0, { canSkipQuestions: false })
-    act(() => void jumpToStep(run, 1))
-    expect(run.player.seekTarget).not.toBeNull()
-    await click('Check answer')
-    expect([readStep(), isAnswerShown()]).toEqual(['Step 2', false])
-  })
+  test.for([
+    [2, true],
+    [3, true],
+    [2, false],
+    [3, false],
+  ] as const)(
+    'a question at step 2 of %i stays open while it is simulated (skippable: %s)',
+    async ([count, canSkipQuestions]) => {
+      const steps = ['## A\n> at: 5 ms\n\nOne.', `## B\n> at: 9 ms\n\n${QUESTION}`, '## C\n\nTwo.']
+      const run = await renderLesson(parse(...steps.slice(0, count)), 0, { canSkipQuestions })
+      act(() => void jumpToStep(run, 1))
+      expect(run.player.seekTarget).not.toBeNull()
+      expect(isDisabled('Next')).toBe(true)
+      // A key and a clicker do not go through the button.
+      act(() => void revealAnswerOrAdvance(run))
+      await click('Next')
+      expect([readStep(), isAnswerShown()]).toEqual(['Step 2', false])
+      expect(isDisabled(canSkipQuestions ? 'Show answer' : 'Check answer')).toBe(!canSkipQuestions)
+    },
+  )
 
   test('a step that is locked opens neither by its digit nor from the progress bar', async () => {
     await renderLesson(LESSON, 0, { lastUnlockedIndex: 1 })
