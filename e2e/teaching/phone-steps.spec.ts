@@ -8,7 +8,7 @@ import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import { replayToStep } from '#ui/pictures/close-up/replay.ts'
 import { formatEntryLabel } from '#ui/pictures/logs/scene/shapes.ts'
-import { settled } from '../support/app.ts'
+import { click, openApp, settled } from '../support/app.ts'
 import { type Evidence, findOutOfView } from '../support/in-view.ts'
 import { openLesson } from '../support/lessons.ts'
 import { expect, test } from '../support/test.ts'
@@ -110,6 +110,17 @@ for (const lesson of SWEPT_LESSONS)
       expect(problems).toEqual([])
     },
   )
+
+test('on a phone, a wrong decision keeps its verdict in view, and its card has no color', async ({
+  page,
+}) => {
+  await openApp(page, '#/learn/who-decides-who-leads/your-vote')
+  await click(page.locator('.decision .question-option').last())
+  await click(page.getByRole('button', { name: 'Check answer' }))
+  await expect(page.getByRole('button', { name: 'Try again' })).toBeAttached()
+  await expect(page.locator('[data-verdict=wrong] strong')).toBeInViewport({ ratio: 0.9 })
+  await expect(page.locator('.decision-verdict')).not.toHaveAttribute('data-passed')
+})
 
 test('on a phone, the ring keeps its size between goals whose texts differ in length', async ({ page }) => {
   const boxes = []

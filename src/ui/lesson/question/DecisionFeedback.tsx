@@ -18,7 +18,7 @@ import { Button } from '../../components/Button.tsx'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useCurrentStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { useDecision } from '../../pictures/decision/use-decision.ts'
-import { Feedback } from './Feedback.tsx'
+import { Feedback, revealReply } from './Feedback.tsx'
 import './step-content.css'
 
 /**
@@ -42,7 +42,7 @@ export function DecisionFeedback({ question }: { readonly question: DecisionQues
         <p className="question-hint">{t(/* id: firstAnswerCounts */ 'Only your first answer is scored.')}</p>
       )}
       {chosen !== undefined && chosen !== decision.rightAnswer && (
-        <div className="button-row question-follow-ups" ref={scrollIntoView}>
+        <div className="button-row question-follow-ups" ref={revealReply}>
           <Button onClick={() => void retryQuestion(run)}>
             <RotateCcw aria-hidden="true" /> {t('Try again')}
           </Button>
@@ -81,5 +81,3 @@ export function HarmButton({ onSelect }: { readonly onSelect: (lesson: Lesson) =
     </Button>
   )
 }
-
-const scrollIntoView = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' })

@@ -39,7 +39,7 @@ function renderPredictionFeedback(answer: CheckedAnswer) {
   const { question, chosen, correct } = answer
   const explanation = getReply(question, correct[0])
   const isCorrect = isCorrectAnswer(chosen, correct)
-  // A decision's card is green for accepting and red for rejecting, which would otherwise be taken for the verdict.
+  // The board shows only what the real server did, so say whether the user did the same.
   if (question.kind === 'decide' && chosen.length > 0) {
     const lead = isCorrect
       ? t('That is what Raft does.')
@@ -108,13 +108,15 @@ export function Reply({
 }
 
 /**
- * Scrolls a paragraph of feedback into view, along with any Raft rules that are listed below it. The verdict is
+ * Scrolls a part of the feedback into view, along with any Raft rules that are listed below it. The verdict is
  * scrolled to last, so that it stays visible if not everything fits.
  */
-function revealReply(element: Element | null): void {
+export function revealReply(element: Element | null): void {
   const rules = element?.closest('.step-content')?.querySelector('.step-rules')
   const bottomElement = rules ?? element
   bottomElement?.scrollIntoView({ block: 'nearest' })
   const verdict = element?.parentElement?.querySelector('.goal-bar[data-phase=reached], .question-feedback')
   verdict?.scrollIntoView({ block: 'nearest' })
+  // Of a paragraph that is taller than the panel, that has shown the end.
+  verdict?.querySelector('strong')?.scrollIntoView({ block: 'nearest' })
 }

@@ -110,7 +110,11 @@ function Contents({ decision, hasAudience, minFontSize }: Props & { readonly dec
       {board.note !== '' && <p className="decision-note">{board.note}</p>}
       <div className="decision-answer">
         {board.verdict !== null ? (
-          <VerdictCard {...board.verdict} action={formatAnswer(decision.rightAnswer)} />
+          <VerdictCard
+            {...board.verdict}
+            action={formatAnswer(decision.rightAnswer)}
+            isAnswered={chosen !== undefined}
+          />
         ) : (
           <>
             {entryPicker !== null && !hasAudience && <p>{entryPicker.hint}</p>}
@@ -193,8 +197,14 @@ function Logs(props: Parameters<typeof StaticLogs>[0]) {
   )
 }
 
-const VerdictCard = ({ checks, reason, isPassed, action }: Verdict & { readonly action: string }) => (
-  <div className="decision-verdict" data-passed={isPassed}>
+interface VerdictCardProps extends Verdict {
+  readonly action: string
+  /** After an answer, the card is neither green nor red, since that would read as the answer's grade. */
+  readonly isAnswered: boolean
+}
+
+const VerdictCard = ({ checks, reason, isPassed, action, isAnswered }: VerdictCardProps) => (
+  <div className="decision-verdict" data-passed={isAnswered ? undefined : isPassed}>
     {checks.length > 0 && <Values values={checks} />}
     <p>
       {reason} <b>{action}</b>
