@@ -7,6 +7,7 @@ import {
   formatCounterexampleName,
   summarizeFoundViolation,
 } from '#content/counterexample/counterexample-scenario.ts'
+import { isTitleTrue } from '#content/counterexample/testing/title-oracles.ts'
 import { byTestSize, splitByTestSize } from '#core/base/testing/test-size.ts'
 import { BUG_IDS, type BugIdWithHarm, type BugNameOf } from '#core/bugs/bugs.ts'
 import { RunChecker } from '#core/check/run-checker.ts'
@@ -168,6 +169,7 @@ describe('the search finds a counterexample for each bug', () => {
       expect(replay(minimized)).toEqual({ kind, event })
       expectCausedByBug(getBug(name), minimized)
       const opened = buildCounterexampleScenario(minimized, getBug(name).label)
+      expect(isTitleTrue(opened.scenario), opened.scenario.name).toBe(true)
       expect(validateScenario(opened.scenario)).toMatchObject({ ok: true })
       expect(await decodeScenarioLink(await encodeCounterexampleLink(minimized, opened))).toMatchObject({
         ok: true,

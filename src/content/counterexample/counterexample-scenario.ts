@@ -86,7 +86,7 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
   ElectionSafety: t('Two leaders in one term'),
   LeaderAppendOnly: t('A leader loses its own entry'),
   LogMatching: t('Logs do not match'),
-  LeaderCompleteness: t('A committed entry is lost'),
+  LeaderCompleteness: t('A leader lacks a committed entry'),
   StateMachineSafety: t('Different entries at one index'),
   TermsRise: t('A term decreases'),
   OneVote: t('Two votes in one term'),
@@ -98,17 +98,24 @@ const FINDING_SUMMARIES: Readonly<Record<SearchableViolationKind, string>> = {
   ExactlyOnce: t('A command applied twice'),
   TwoLeaders: t('Two leaders in one term'),
   CommitMovesBack: t('A commit index would decrease'),
-  AcknowledgedPastLog: t('A leader’s entries are gone'),
+  AcknowledgedPastLog: t('A leader lacks acknowledged entries'),
   ErasesCommitted: t('A committed entry would be erased'),
   Contradiction: t('A server cannot continue'),
   Linearizability: t('An impossible reply'),
 }
 
-/** Returns a short title for a violation, such as `Two leaders in one term`. */
+/**
+ * Returns a short title for a violation, such as `Two leaders in one term`. It says what has happened by then, and not
+ * the harm that may follow. Some properties can be violated in a second way, which has a title of its own.
+ */
 export function summarizeFoundViolation({ kind, violation }: FoundViolation): string {
-  // IndexOrder means lastApplied ≤ commitIndex ≤ lastLogIndex. Its usual title describes only the first half.
-  // If commitIndex is beyond the end of the log, the server lacks an entry that it considers committed.
   if (violation?.kind === 'IndexOrder' && violation.commitIndex > violation.lastLogIndex)
-    return t('A committed entry is lost')
+    return t('A commit index is past the log')
+  if (violation?.kind === 'CommitRises' && violation.variable === 'lastApplied')
+    return t('A state machine moves back')
+  if (violation?.kind === 'OneVote' && violation.votedFor === null) return t('A vote is forgotten')
+  if (violation?.kind === 'LogTermsRise' && violation.term >= violation.before)
+    return t('An entry from a future term')
+  if (violation?.kind === 'LogMatching' && violation.isPast) return t('A log contradicts an earlier one')
   return FINDING_SUMMARIES[kind]
 }
