@@ -1,5 +1,6 @@
 import { foldTyped } from '../base/fold-typed.ts'
 import { revealInvisibleChars } from '../base/visible.ts'
+import { joinSentences } from '../i18n/join.ts'
 import { t } from '../i18n/translate.ts'
 import type { KeyValueCommand } from '../raft/model/commands.ts'
 
@@ -11,8 +12,11 @@ export type CommandParseResult =
 const MAX_ARGUMENT_LENGTH = 16
 /** The maximum length of a typed command, in characters. Bounds the quadratic time of the `ASSIGNMENT` regex. */
 const MAX_COMMAND_LENGTH = 1000
-/** Captures the key and value of `x=3`, `x:=3`, `x<-3` or `x←3`. Stored lessons may have a full-width `：＝`. */
-const ASSIGNMENT = /^([^=←\s]+?)\s*(?:[:：]?[=＝]|<-|←)\s*(\S+)$/u
+/**
+ * Captures the key and value of `x=3`, `x:=3`, `x<-3` or `x←3`, even if they are missing or have spaces. Stored lessons
+ * may have a full-width `：＝`.
+ */
+const ASSIGNMENT = /^([^=←]+?)?\s*(?:[:：]?[=＝]|<-|←)\s*(.*)$/su
 /** Finds an operator or a final separator in a key or value, as is left over from `x==3` or `put x 3;`. */
 const OPERATOR = /[=＝←]|<-|[,;]$/
 /** Matches the key that `ASSIGNMENT` captures from `x+=1` or `x!=1`. */
@@ -45,17 +49,9 @@ export function parseClientCommand(text: string): CommandParseResult {
       return failure(t('Type a command, for example put x 3.'))
     case 'put':
     case 'set':
-      if (ASSIGNMENT.test(args.join(' '))) return parseAssignment(args.join(' '), verb)
-      return parseArguments(
-        args,
-        2,
-        t(/* id: putNeedsValue */ 'put needs a key and a value: put x 3.'),
-        ([key, value]) => ({
-          kind: 'Put',
-          key,
-          value,
-        }),
-      )
+      if (/^\S+$/.test(ASSIGNMENT.exec(args.join(' '))?.[1] ?? ''))
+        return parseAssignment(args.join(' '), verb)
+      return parseArguments(args, 2, describePut(), ([key, value]) => ({ kind: 'Put', key, value }))
     case 'get':
       return parseArguments(args, 1, t('get needs one key: get x.'), ([key]) => ({ kind: 'Get', key }))
     case 'del':
@@ -81,12 +77,15 @@ export function parseClientCommand(text: string): CommandParseResult {
   }
 }
 
+const describePut = (): string => t(/* id: putNeedsValue */ 'put needs a key and a value: put x 3.')
+
 /** Parses text such as `x=3` as a put. `verb` is its first word, which the error names if it is no assignment. */
 function parseAssignment(text: string, verb: string): CommandParseResult {
-  const [, key, value] = ASSIGNMENT.exec(text) ?? []
-  if (key === undefined || value === undefined)
+  const [, key = '', value] = ASSIGNMENT.exec(text) ?? []
+  if (value === undefined)
     return failure(t('There is no command “{verb}”. Try put x 3, get x, delete x or cas x 3 5.', { verb }))
-  if (isCalculation(key, value))
+  if (key === '' || value === '') return failure(describePut())
+  if (isCalculation(key, value.replace(/\s/g, '')))
     return failure(t('Commands cannot calculate or compare. Set a key to a value, as in x=3.'))
   const problem = findArgumentProblem(key) ?? findArgumentProblem(value)
   return problem === null ? { ok: true, command: { kind: 'Put', key, value } } : failure(problem)
@@ -107,7 +106,9 @@ function parseArguments(
   usage: string,
   buildCommand: (args: readonly [string, string, string]) => KeyValueCommand,
 ): CommandParseResult {
-  if (args.length !== expectedCount) return failure(usage)
+  if (args.length < expectedCount) return failure(usage)
+  if (args.length > expectedCount)
+    return failure(joinSentences(usage, t('Keys and values cannot contain spaces.')))
   for (const arg of args) {
     const problem = findArgumentProblem(arg)
     if (problem !== null) return failure(problem)
@@ -118,6 +119,7 @@ function parseArguments(
 
 /** Returns an error message if `arg` cannot be a key or value, and otherwise `null`. */
 function findArgumentProblem(arg: string): string | null {
+  if (/\s/.test(arg) && !OPERATOR.test(arg)) return t('Keys and values cannot contain spaces.')
   if ([...arg].length > MAX_ARGUMENT_LENGTH)
     return t('“{arg}” has more than {limit} characters.', { arg, limit: MAX_ARGUMENT_LENGTH })
   if (revealInvisibleChars(arg) !== arg)
