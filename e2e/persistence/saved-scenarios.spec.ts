@@ -340,7 +340,7 @@ test.describe('a file', () => {
   })
 
   const INVALID_FILES = [
-    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), sourcePattern('fileNotUtf8', { line: 1 })],
+    ['binary data', Buffer.from([0x89, 0x50, 0x4e, 0x47, 0]), 'This file is an image'],
     ['5 MB of data', `"${'x'.repeat(5_000_000)}"`, sourcePattern('fileTooLarge', { size: '5.0' })],
   ] as const
 

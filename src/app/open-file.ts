@@ -2,7 +2,7 @@
 // report their own failures in a toast, and then return false.
 
 import { MAX_LESSON_FILE_BYTES } from '#content/lessons/image-text.ts'
-import { createFileDecoder, readFileText } from '#core/base/file-text.ts'
+import { createFileDecoder, describeBinaryFile, readFileText } from '#core/base/file-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH, parseScenarioFile } from '#core/scenario/file.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -33,7 +33,9 @@ export async function openUserFile(run: Run, file: File, ...others: File[]): Pro
 }
 
 async function openFileByKind(run: Run, file: File, others: readonly File[]): Promise<boolean> {
-  const prefix = await readPrefix(file)
+  const firstBytes = await readFirstBytes(file)
+  // The cut may split a character, so invalid text is left for the file's reader to refuse.
+  const prefix = createFileDecoder(firstBytes, { fatal: false }).decode(firstBytes)
   if (isBackup(file.name, prefix)) return openBackup(file)
   if (isWebPage(file.name, prefix)) return openWebPage(file)
   if (isLessonFile(file.name, prefix)) return openLessonFile(file)
@@ -52,14 +54,13 @@ async function openFileByKind(run: Run, file: File, others: readonly File[]): Pr
     )
     return false
   }
-  return openJsonFile(run, file)
+  const notText = describeBinaryFile(firstBytes)
+  return notText === null ? openJsonFile(run, file) : rejectFile(notText)
 }
 
-/** Returns a file's first characters. The cut may split one, so invalid text is left for the file's reader to refuse. */
-async function readPrefix(file: File): Promise<string> {
-  const prefix = file.slice(0, TRACE_FILE_DETECTION_BYTES)
-  const bytes = new Uint8Array(await prefix.arrayBuffer().catch(() => new ArrayBuffer(0)))
-  return createFileDecoder(bytes, { fatal: false }).decode(bytes)
+async function readFirstBytes(file: File): Promise<Uint8Array> {
+  const start = file.slice(0, TRACE_FILE_DETECTION_BYTES)
+  return new Uint8Array(await start.arrayBuffer().catch(() => new ArrayBuffer(0)))
 }
 
 /** Experiments and scenarios are both JSON, and are distinguished by their fields. */

@@ -230,6 +230,14 @@ test.for([
   expect(uiStore.getState().toast?.text).toMatch(/Caf\ufffd.*Save it as UTF-8/)
 })
 
+test.for([
+  ['a.zip', `PK\x03\x04${'x'.repeat(5e6)}`, /is a ZIP archive/],
+  ['a.md', `---\ntitle: A\n---\n${'x'.repeat(5e6)}`, /The limit is 200,000 characters, and 50 images/],
+] as const)('Open file… names why it refuses a large %s', async ([name, text, reason]) => {
+  expect(await open(toFile(Buffer.from(text), name))).toBe(false)
+  expect(uiStore.getState().toast?.text).toMatch(reason)
+})
+
 test('Open file… takes a result to the grading of its assignment, or to where that is chosen', async () => {
   const file = toFile(utf16(RESULT))
   await open(file)

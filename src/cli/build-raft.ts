@@ -3,6 +3,7 @@
 
 import { runInNewContext } from 'node:vm'
 import { escapeControlChars } from '#core/base/visible.ts'
+import { MAX_PROGRAM_LENGTH } from '#tools/build-raft/model/sandbox/program-error.ts'
 import {
   checkStages,
   type ProgramVerdict,
@@ -40,7 +41,7 @@ async function main(): Promise<void> {
 async function checkFile(file: string): Promise<ProgramVerdict> {
   let source: string
   try {
-    source = readTextFile(file)
+    source = readTextFile(file, { maxLength: MAX_PROGRAM_LENGTH })
   } catch (error) {
     return {
       passed: false,

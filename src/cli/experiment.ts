@@ -135,7 +135,9 @@ function loadDefinition(source: string): ExperimentDefinition | Promise<Experime
   if (linkedExperiment !== undefined) return loadExperimentSource(linkedExperiment)
   const findScenario = (name: string) => SCENARIO_LIBRARY.find(({ id }) => id === name)?.scenario
   const notFound = `There is no readable file or built-in experiment named ${source}.\n${USAGE}`
-  return findBuiltInExperiment(source) ?? parseExperimentFile(readTextFile(source, notFound), findScenario)
+  return (
+    findBuiltInExperiment(source) ?? parseExperimentFile(readTextFile(source, { notFound }), findScenario)
+  )
 }
 
 runCliCommand(USAGE, main)

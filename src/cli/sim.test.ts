@@ -1,6 +1,6 @@
 // @module-tag slow
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -139,6 +139,14 @@ test.each([
   const { status, stdout, stderr } = sim(...args)
   expect([status, stdout]).toEqual([2, ''])
   expect(stderr).toMatch(message)
+})
+
+test('a huge file and a folder are not called missing', () => {
+  const huge = join(folder, 'huge.json')
+  writeFileSync(huge, '')
+  truncateSync(huge, 3e9)
+  expect(sim(huge).stderr).toBe(`${huge}: This file is too large: it is 3,000 MB, and the limit is 4 MB.`)
+  expect(sim(folder).stderr).toBe(`${folder}: This is a folder, not a file.`)
 })
 
 test('a file is decoded as on the page', () => {

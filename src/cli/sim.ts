@@ -186,7 +186,7 @@ async function loadScenario(source: string): Promise<LoadedScenario> {
     return { scenario: decoded.scenario, expectedHash: decoded.stateHash }
   }
   const notFound = `There is no file ${source} that can be read, and no built-in scenario of that name.`
-  const parsed = parseScenarioFile(readTextFile(source, notFound))
+  const parsed = parseScenarioFile(readTextFile(source, { notFound }))
   if (!parsed.ok) throw new UsageError(`${source}: ${parsed.sentence}`)
   return { scenario: parsed.scenario, expectedHash: null }
 }

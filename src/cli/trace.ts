@@ -71,7 +71,7 @@ async function main(): Promise<void> {
 }
 
 function readMapping(file: string): TraceMapping {
-  const text = readTextFile(file, existsSync(file) ? undefined : `There is no file ${file}.`)
+  const text = readTextFile(file)
   const json = parseJson(text)
   if (!json.ok) throw new UsageError(`${file} is not a valid mapping. ${json.sentence}`)
   try {

@@ -19,7 +19,7 @@ export interface ReadableFile {
   arrayBuffer(): Promise<ArrayBuffer>
 }
 
-/** A file's text without its byte order mark, or a message for the user. */
+/** A file's text without its byte order mark, or a message for the user. `encoding` includes a file that is no text. */
 export type FileText =
   | { readonly ok: true; readonly text: string }
   | { readonly ok: false; readonly cause: 'unreadable' | 'encoding'; readonly sentence: string }
@@ -31,23 +31,66 @@ export type FileText =
 export const createFileDecoder = (firstBytes: Uint8Array, { fatal }: { fatal: boolean }): FileDecoder =>
   new TextDecoder(getBOMEncoding(firstBytes) ?? 'utf-8', { fatal })
 
-/** Decodes a whole file. If any of it is invalid, the message quotes the place. */
+/** Decodes a whole file. If any of it is invalid, the message names its format, or else quotes the place. */
 export function decodeFileText(bytes: Uint8Array): FileText {
+  const notText = describeBinaryFile(bytes)
+  if (notText !== null) return { ok: false, cause: 'encoding', sentence: notText }
   try {
-    return { ok: true, text: createFileDecoder(bytes, { fatal: true }).decode(bytes) }
+    const text = createFileDecoder(bytes, { fatal: true }).decode(bytes)
+    return WIDE_CHARACTERS.test(text) ? rejectEncoding(text, 0) : { ok: true, text }
   } catch {
     const garbled = createFileDecoder(bytes, { fatal: false }).decode(bytes)
-    const sentence = t(
-      /* id: fileNotUtf8 */ 'This file is not UTF-8 text: line {line} reads “{excerpt}”. Save it as UTF-8 and try again.',
-      locateInText(garbled, garbled.indexOf('\ufffd')),
-    )
-    return { ok: false, cause: 'encoding', sentence }
+    return rejectEncoding(garbled, garbled.indexOf('\ufffd'))
   }
 }
 
+function rejectEncoding(garbled: string, offset: number): FileText {
+  const sentence = t(
+    /* id: fileNotUtf8 */ 'This file is not UTF-8 text: line {line} reads “{excerpt}”. Save it as UTF-8 and try again.',
+    locateInText(garbled, offset),
+  )
+  return { ok: false, cause: 'encoding', sentence }
+}
+
+/** How much of a file's start decides whether it is text. */
+const SNIFFED_BYTES = 2000
+/** Matches the start of a text in UTF-32, or in UTF-16 without a byte order mark: zeros pad its characters. */
+const WIDE_CHARACTERS = /^\ufffd{0,2}\0{0,3}\ufffd{0,2}(?:\0{0,3}[\t-\r -~]\0{1,3}){4}/
+/** Matches the first bytes, read as Latin-1, of a PNG, JPEG, GIF, WebP, HEIC or AVIF image. */
+const IMAGE_SIGNATURE = /^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s
+
+/** Says what a file is if its first bytes show that it is not text in any encoding. Otherwise returns `null`. */
+export function describeBinaryFile(bytes: Uint8Array): string | null {
+  const start = bytes.subarray(0, SNIFFED_BYTES)
+  const signature = String.fromCharCode(...start)
+  if (signature.startsWith('%PDF-')) return t('This file is a PDF document, not a text file.')
+  if (IMAGE_SIGNATURE.test(signature)) return t('This file is an image, not a text file.')
+  if (signature.startsWith('PK\x03\x04'))
+    // Each of these documents is a ZIP file too, which it would not help to extract.
+    return /\[Content_Types\]\.xml|_rels\/|docProps\/|vnd\.oasis\.opendocument/.test(signature)
+      ? t('This file is an office document, not a text file.')
+      : t('This file is a ZIP archive. Extract it, and choose the files inside.')
+  // Like git, take a zero for the sign of binary data.
+  const text = createFileDecoder(start, { fatal: false }).decode(start)
+  return text.includes('\0') && !WIDE_CHARACTERS.test(text) ? t('This file is not a text file.') : null
+}
+
+/** A little less than the longest string that a browser can hold. Most kinds of file have a lower limit. */
+const MAX_TEXT_FILE_BYTES = 500_000_000
+
+/** Says that a file is over a limit. Both are in bytes. */
+export const describeLargeFile = (size: number, limit: number): string =>
+  t('This file is too large: it is {size, number} MB, and the limit is {limit, number} MB.', {
+    size: Math.ceil(size / 1e5) / 10,
+    limit: limit / 1e6,
+  })
+
 /** Reads and decodes a file that the user chose or dropped. Never rejects. */
-export const readFileText = (file: ReadableFile): Promise<FileText> =>
-  file
+export async function readFileText(file: ReadableFile): Promise<FileText> {
+  if (file.size > MAX_TEXT_FILE_BYTES)
+    return { ok: false, cause: 'unreadable', sentence: describeLargeFile(file.size, MAX_TEXT_FILE_BYTES) }
+  return file
     .arrayBuffer()
     .then((buffer) => decodeFileText(new Uint8Array(buffer)))
     .catch(() => ({ ok: false, cause: 'unreadable', sentence: t('This file could not be read.') }))
+}

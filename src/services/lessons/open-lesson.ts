@@ -1,8 +1,9 @@
-import { identifyImages } from '#content/lessons/image-text.ts'
+import { identifyImages, MAX_LESSON_IMAGES } from '#content/lessons/image-text.ts'
 import { foldLessonSyntax } from '#content/lessons/markdown/fold-lesson.ts'
 import { parseLessonFile } from '#content/user-lessons/lesson-file.ts'
 import { t } from '#core/i18n/translate.ts'
 import { MAX_SCENARIO_FILE_LENGTH } from '#core/scenario/file.ts'
+import { MAX_LESSON_FILE_LENGTH } from '#core/scenario/lesson-text.ts'
 import { offerNewerVersionForFile } from '../offline/outdated-page.ts'
 import { markInFile } from '../persistence/filed-work.ts'
 import { navigate } from '../routing/navigation.ts'
@@ -41,7 +42,11 @@ export async function openStoredLesson(markdown: string): Promise<boolean> {
 
 /** Says that a file is too large to be a lesson, and returns false. */
 export function rejectLargeLesson(): false {
-  showToast(t(/* id: lessonFileTooLarge */ 'This file is too large to be a lesson.'), 'bad')
+  const sentence = t(
+    /* id: lessonFileTooLarge */ 'This file is too large to be a lesson. The limit is {characters, number} characters, and {images} images of about 1 MB each.',
+    { characters: MAX_LESSON_FILE_LENGTH, images: MAX_LESSON_IMAGES },
+  )
+  showToast(sentence, 'bad')
   return false
 }
 

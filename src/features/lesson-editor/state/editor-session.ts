@@ -318,7 +318,10 @@ export class EditorSession {
 /** Returns why an edited lesson, whose Markdown is `text`, cannot be saved, or `null` if it can. */
 function findRefusal({ steps }: Lesson, text: string, { isTyped }: { isTyped: boolean }): string | null {
   if (text.length > MAX_LESSON_FILE_LENGTH || steps.length > MAX_LESSON_STEPS)
-    return t('This lesson cannot get any longer. Split it into two.')
+    return t(
+      'A lesson can have at most {steps} slides and {characters, number} characters. Split it into two.',
+      { steps: MAX_LESSON_STEPS, characters: MAX_LESSON_FILE_LENGTH },
+    )
   // Typed text is always escaped, so it cannot break the Markdown. Any other edit is checked by parsing the result,
   // because it can make the lesson too costly to simulate, for example.
   if (isTyped) return null

@@ -172,7 +172,11 @@ describe('a paste changes nothing, and says why,', () => {
   test('if the lesson has a mistake', () => expectRefusal(`${SECTIONS}> at: soon\n`, intact, 'is corrected'))
 
   test('if there would be too many steps', { tags: 'slow' }, () =>
-    expectRefusal(toLessonText(...repeat(MAX_LESSON_STEPS - 1, (i) => `## s${i}`)), intact, 'any longer'),
+    expectRefusal(
+      toLessonText(...repeat(MAX_LESSON_STEPS - 1, (i) => `## s${i}`)),
+      intact,
+      'at most 500 slides',
+    ),
   )
 
   test('if there would be too many images', () =>

@@ -1,6 +1,7 @@
 // Reads and writes experiments as JSON files, in the format that docs/experiments.md describes. A link holds the same
 // JSON, compressed.
 
+import { describeLargeFile } from '#core/base/file-text.ts'
 import { MAX_SERVERS, millis } from '#core/base/ids.ts'
 import { isJsonObject } from '#core/base/json.ts'
 import { parseJson } from '#core/base/parse-json.ts'
@@ -105,7 +106,7 @@ export function parseExperimentFile(
 }
 
 function parseJsonObject(text: string) {
-  if (text.length > MAX_SCENARIO_FILE_LENGTH) fail(t('This file is too large to be an experiment.'))
+  if (text.length > MAX_SCENARIO_FILE_LENGTH) fail(describeLargeFile(text.length, MAX_SCENARIO_FILE_LENGTH))
   const json = parseJson(text)
   if (!json.ok) fail(json.sentence)
   return isJsonObject(json.value)
