@@ -71,7 +71,7 @@ test('text in PowerPoint has the size and the paragraphs that it has in print', 
   const id = await encodeLessonId(
     SAMPLE_LESSON_TEXT.replace(
       'They have names.',
-      'They have names.\n\nAda is first.\n\n- Bob\n\nCy is last.',
+      'They have names.\n\nAda is first.\n\n4. Bob\n   0. Zero\n\nCy is last.',
     ),
   )
   await openApp(page, `#/learn/${id}`)
@@ -85,8 +85,15 @@ test('text in PowerPoint has the size and the paragraphs that it has in print', 
   expect(new Set(shrinking)).toEqual(new Set(['title']))
   // Below a picture, paragraphs run on, and the box is only high enough for that.
   expect(slides.at(-1)?.paragraphs).toEqual(
-    expect.arrayContaining(['They have names. Ada is first.', 'Bob', 'Cy is last.']),
+    expect.arrayContaining(['They have names. Ada is first.', 'Bob', '0. Zero', 'Cy is last.']),
   )
+  // PowerPoint cannot count from 0, so that number is text.
+  expect(
+    slides
+      .at(-1)
+      ?.find('a:buAutoNum')
+      .map((it) => it.getAttribute('startAt')),
+  ).toEqual(['4'])
 
   await openApp(page, `#/print/learn/${id}`)
   for (const [slide, selector, text] of [

@@ -46,11 +46,11 @@ test('only an https address or a page of the app makes a link', () => {
 })
 
 test('blank lines separate paragraphs and lists, and a list can interrupt a paragraph', () => {
-  const items = (...texts: string[]) => texts.map((text) => ({ text, children: [] }))
+  const item = (number: string | null, text: string) => ({ number, text, children: [] })
   expect(parseTextBlocks('One\ntwo\n\nThree\n- a\n- b\n \n1. c\n2. d\n')).toEqual([
     { kind: 'paragraph', text: 'One\ntwo' },
     { kind: 'paragraph', text: 'Three' },
-    { kind: 'list', isOrdered: false, items: items('a', 'b') },
-    { kind: 'list', isOrdered: true, items: items('c', 'd') },
+    { kind: 'list', items: [item(null, 'a'), item(null, 'b')] },
+    { kind: 'list', items: [item('1', 'c'), item('2', 'd')] },
   ])
 })

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { formatTextBlock, parseTextBlocks, type TextBlock } from './text-blocks.ts'
+import { formatTextBlock, type List, parseTextBlocks, type TextBlock } from './text-blocks.ts'
+
+const list = (...items: List['items']): List => ({ kind: 'list', items })
+const item = (number: string | null, text: string, ...children: List[]) => ({ number, text, children })
 
 test.for<[string, TextBlock]>([
   ['One\n  two ', { kind: 'paragraph', text: 'One\ntwo' }],
@@ -7,16 +10,11 @@ test.for<[string, TextBlock]>([
   ['**Bold** -1', { kind: 'paragraph', text: '**Bold** -1' }],
   [
     '1. One\n   - Two\n     - Three\n2. Four',
-    {
-      kind: 'list',
-      isOrdered: true,
-      items: [
-        { text: 'One', children: ['Two', 'Three'] },
-        { text: 'Four', children: [] },
-      ],
-    },
+    list(item('1', 'One', list(item(null, 'Two'), item(null, 'Three'))), item('2', 'Four')),
   ],
-  ['  * Indented', { kind: 'list', isOrdered: false, items: [{ text: 'Indented', children: [] }] }],
+  ['  * Indented', list(item(null, 'Indented'))],
+  ['1985. A year\n\n1990. Another', list(item('1985', 'A year'), item('1990', 'Another'))],
+  ['- a\n  3. b\n  - c', list(item(null, 'a', list(item('3', 'b')), list(item(null, 'c'))))],
   [
     '| Term | |\n|:-|-:|\n1 | S1',
     {
@@ -34,6 +32,13 @@ test.for<[string, TextBlock]>([
   expect(parseTextBlocks(text)).toEqual([block])
   expect(parseTextBlocks(formatTextBlock(block))).toEqual([block])
 })
+
+test('a new list starts where bullets change to numbers, or back', () =>
+  expect(parseTextBlocks('- a\n4. b\n* c')).toEqual([
+    list(item(null, 'a')),
+    list(item('4', 'b')),
+    list(item(null, 'c')),
+  ]))
 
 test('blocks need no blank line between them', () =>
   expect(parseTextBlocks('a\n- b\n|c|\n|-|\n```\nd\n```\ne').map(({ kind }) => kind)).toEqual([

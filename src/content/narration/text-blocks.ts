@@ -4,19 +4,27 @@
 /** A block of a step's text. Except in code, its text still has the markup that `parseMarkup` reads. */
 export type TextBlock =
   | { readonly kind: 'paragraph'; readonly text: string }
-  | { readonly kind: 'list'; readonly isOrdered: boolean; readonly items: readonly ListItem[] }
+  | List
   /** The first row is the header. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly string[])[] }
   | { readonly kind: 'code'; readonly language: string; readonly text: string }
 
-/** An item of a list, with the items that are indented below it. Lists nest only once. */
-export interface ListItem {
-  readonly text: string
-  readonly children: readonly string[]
+/** Either all of a list's items have a number, or none has. */
+export interface List {
+  readonly kind: 'list'
+  readonly items: readonly ListItem[]
 }
 
-/** Matches the start of a list item. */
-const LIST_MARKER = /^(?:[-*]|\d{1,9}\.) +(?=\S)/
+/** An item of a list, with the lists that are indented below it. Lists nest only once. */
+interface ListItem {
+  /** The digits as they were written, or `null` for a bullet. As in Markdown, a list is shown counting up from its first. */
+  readonly number: string | null
+  readonly text: string
+  readonly children: readonly List[]
+}
+
+/** Matches the start of a list item, and captures its number. */
+const LIST_MARKER = /^(?:[-*]|(\d{1,9})\.) +(?=\S)/
 /** Matches the line below a table's header, such as `| --- | --- |`. It needs at least one `|` and one `-`. */
 export const TABLE_DELIMITER_ROW = /^(?=.*\|)(?=.*-)[ |:-]+$/
 
@@ -44,7 +52,8 @@ export function parseTextBlocks(text: string): TextBlock[] {
         blocks.push(toParagraph(takeLines((i) => classifyLine(lines, i) === 'paragraph')))
         break
       case 'list':
-        blocks.push(toList(takeLines((i) => classifyLine(lines, i) === 'list')))
+        // As in Markdown, a blank line does not end a list.
+        blocks.push(...toLists(takeLines((i) => ['list', 'blank'].includes(classifyLine(lines, i)))))
         break
       case 'table':
         blocks.push(toTable(takeLines((i) => lines[i]?.includes('|') === true)))
@@ -93,17 +102,28 @@ const splitCells = (row: string): string[] =>
     .split('|')
     .map((cell) => cell.trim())
 
-function toList(lines: readonly string[]): TextBlock {
-  const items: { text: string; children: string[] }[] = []
-  for (const line of lines) {
-    const text = line.trim().replace(LIST_MARKER, '')
-    const parent = line.startsWith('  ') ? items.at(-1) : undefined
-    if (parent === undefined) items.push({ text, children: [] })
-    else parent.children.push(text)
+/** Reads lines that are items or blank. A new list starts wherever bullets change to numbers, or back. */
+function toLists(lines: readonly string[]): List[] {
+  const outerItems: { line: string; nestedLines: string[] }[] = []
+  for (const line of lines.filter((line) => line.trim() !== '')) {
+    const parent = line.startsWith('  ') ? outerItems.at(-1) : undefined
+    if (parent === undefined) outerItems.push({ line: line.trim(), nestedLines: [] })
+    else parent.nestedLines.push(line.trim())
   }
-  const startsWithNumber = /^\s*\d/.test(lines[0] ?? '')
-  return { kind: 'list', isOrdered: startsWithNumber, items }
+  const lists: { kind: 'list'; items: ListItem[] }[] = []
+  for (const { line, nestedLines } of outerItems) {
+    const number = LIST_MARKER.exec(line)?.[1] ?? null
+    const item = { number, text: line.replace(LIST_MARKER, ''), children: toLists(nestedLines) }
+    const list = lists.at(-1)
+    if (list !== undefined && (getFirstNumber(list) === null) === (number === null)) list.items.push(item)
+    else lists.push({ kind: 'list', items: [item] })
+  }
+  return lists
 }
+
+/** Returns the number from which a list counts, or `null` if it has bullets. */
+export const getFirstNumber = ({ items: [first] }: List): number | null =>
+  first?.number == null ? null : Number(first.number)
 
 /**
  * Reverses `parseTextBlocks` for one block.
@@ -115,10 +135,10 @@ export function formatTextBlock(block: TextBlock, mapText = (text: string) => te
       return mapText(block.text)
     case 'list':
       return block.items
-        .flatMap(({ text, children }, i) => {
-          const marker = block.isOrdered ? `${i + 1}. ` : '- '
-          const indent = ' '.repeat(marker.length)
-          return [marker + mapText(text), ...children.map((child) => `${indent}- ${mapText(child)}`)]
+        .flatMap(({ number, text, children }) => {
+          const marker = number === null ? '- ' : `${number}. `
+          const nestedLines = children.flatMap((list) => formatTextBlock(list, mapText).split('\n'))
+          return [marker + mapText(text), ...nestedLines.map((line) => ' '.repeat(marker.length) + line)]
         })
         .join('\n')
     case 'table': {

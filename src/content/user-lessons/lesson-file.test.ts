@@ -168,7 +168,7 @@ test.for([
 )
 
 test.for([
-  ['* One\n  wrapped\n    1. Two\n        - Three\n* Four', '- One wrapped\n  - Two\n  - Three\n- Four'],
+  ['* One\n  wrapped\n    1. Two\n        - Three\n* Four', '- One wrapped\n  1. Two\n  - Three\n- Four'],
   ['Term | Leader\n---: | ---\n1 | S1', 'Term | Leader\n---: | ---\n1 | S1'],
   ['~~~go\nif a <b {\n\n\t## c\n}\n~~~', '```go\nif a <b {\n\n  ## c\n}\n```'],
   ['```text\nservers: 3\n```', '```text\nservers: 3\n```'],

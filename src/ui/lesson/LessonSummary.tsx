@@ -10,7 +10,7 @@ import { Button } from '../components/Button.tsx'
 import { FamiliarTermsContext } from '../components/GlossaryText.tsx'
 import { useRun } from '../components/hooks/run-context.ts'
 import { useCurrentStep } from '../components/hooks/use-lesson-state.ts'
-import { MarkupText } from './text/MarkupText.tsx'
+import { MarkupLine } from './text/MarkupText.tsx'
 import { useFamiliarTerms } from './text/use-familiar-terms.ts'
 import './lesson-summary.css'
 
@@ -53,7 +53,7 @@ export function LessonSummary({ lesson, answers, onRetry, unreadIndex = null }: 
             {recap.map((sentence) => (
               <li key={sentence}>
                 <p>
-                  <MarkupText text={sentence} />
+                  <MarkupLine text={sentence} />
                 </p>
               </li>
             ))}

@@ -11,12 +11,7 @@
 import type { Tokens } from 'marked'
 import { t } from '#core/i18n/translate.ts'
 import { UNSPACED_CHARACTER } from '../../narration/terms.ts'
-import {
-  formatTextBlock,
-  type ListItem,
-  parseTextBlocks,
-  TABLE_DELIMITER_ROW,
-} from '../../narration/text-blocks.ts'
+import { formatTextBlock, parseTextBlocks, TABLE_DELIMITER_ROW } from '../../narration/text-blocks.ts'
 import { formatImage, parseImage } from '../image-text.ts'
 import { type Block, COMMENT, countLines, listBlocks, UNQUOTED_FIELD } from './blocks.ts'
 import { MarkdownError, type ReadPart, stopAtMistake } from './error.ts'
@@ -321,8 +316,7 @@ function readTextBlock(block: Block): string {
       language: block.lang ?? '',
       text: block.text.replaceAll('\t', '  '),
     })
-  if (block.type === 'list' && isPlainList(block))
-    return formatTextBlock({ kind: 'list', isOrdered: block.ordered, items: block.items.map(readListItem) })
+  if (block.type === 'list' && isPlainList(block)) return block.items.map(readListItem).join('\n')
   throw new MarkdownError(
     block.line,
     t(
@@ -339,10 +333,13 @@ function readParagraph(text: string): string {
     : readInline(text)
 }
 
-/** Splits a list item into its own text and the items nested in it. */
-function readListItem({ text }: Tokens.ListItem): ListItem {
-  const [ownText = '', ...children] = text.split(/\n *(?:[-*]|\d{1,9}\.) +/).map(readInline)
-  return { text: ownText, children }
+/** Returns a list item as one line, and a line for each item nested in it. Each keeps the number that it has. */
+function readListItem({ raw, text }: Tokens.ListItem): string {
+  const number = /^ *(\d+)/.exec(raw)?.[1]
+  const marker = number === undefined ? '- ' : `${number}. `
+  const [ownText = '', ...nestedItems] = text.split(/\n *(?=(?:[-*]|\d{1,9}\.) )/)
+  const nestedLines = nestedItems.map((item) => readInline(item.replace(/^[-*] +/, '- ')))
+  return [marker + readInline(ownText), ...nestedLines].join(`\n${' '.repeat(marker.length)}`)
 }
 
 const CHECKBOX = /^\[[ xX]\] +(?=\S)/
@@ -367,10 +364,10 @@ const UNSPACED = `(?:${UNSPACED_CHARACTER}|[\\u3000-\\u303f\\uff00-\\uffef])`
 const UNSPACED_LINE_BREAK = new RegExp(`(?<=${UNSPACED})\\n(?=${UNSPACED})`, 'gu')
 
 /**
- * Matches an indented `\- item`. Where a list would be misread, the formatter writes it as a paragraph of escaped
+ * Matches an indented `\- item` or `1\. item`. Where a list would be misread, the formatter writes it as a paragraph of escaped
  * lines. Such a line must not be trimmed, because only its indentation shows that the item is nested.
  */
-const ESCAPED_SUBITEM = /^ {2,}\\- /
+const ESCAPED_SUBITEM = /^ {2,}(?:\\-|\d+\\\.) /
 
 /** Matches the backslash before a line's leading `*` or `_` that would otherwise start a list or a horizontal rule. */
 const ESCAPE_BEFORE_BULLET_OR_RULE = /^\\(?=\* |[*_][ *_]*\\?$)/

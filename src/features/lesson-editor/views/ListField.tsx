@@ -33,10 +33,7 @@ export function ListField({ value, startsAsList, onChange }: Props) {
       onFocus={() => setOffersBullet(startsAsList)}
       onBlur={() => setOffersBullet(false)}
       onKeyDown={continueList}
-      onInputCapture={(event) => {
-        removeSurplusMarker(event.currentTarget, displayedText)
-        normalizeTypedLists(event)
-      }}
+      onInputCapture={({ currentTarget }) => removeSurplusMarker(currentTarget, displayedText)}
     />
   )
 }
@@ -59,45 +56,13 @@ function removeSurplusMarker(field: HTMLTextAreaElement, before: string): void {
   const wasAlreadyThere = SURPLUS_MARKER.test(before.slice(lineStart))
   if (surplus === null || isInCode || wasAlreadyThere) return
   const start = lineStart + surplus.index
-  field.setRangeText('', start, start + surplus[0].length, 'preserve')
+  const end = start + surplus[0].length
+  const wasPastedToo = changeStart < end
+  if (!wasPastedToo) field.setRangeText('', start, end, 'preserve')
 }
 
 /** Captures a list item's indentation, its number if it has one, and its text. */
 const LIST_ITEM = /^( *)(?:[-*]|(\d+)\.) (.*)$/
-
-/** Gives the lists in a field the markers that the slide shows and the lesson saves. */
-export function normalizeTypedLists({ currentTarget: field }: { currentTarget: HTMLTextAreaElement }): void {
-  const { value, selectionEnd } = field
-  const normalized = normalizeLists(value)
-  if (normalized === value) return
-  const cursor = normalizeLists(value.slice(0, selectionEnd)).length
-  // Assigning to `value` would keep React from calling `onChange`.
-  field.setRangeText(normalized, 0, value.length)
-  field.setSelectionRange(cursor, cursor)
-}
-
-/** A list has either bullets or numbers from 1, and its nested items have bullets. A blank line separates the two kinds. */
-function normalizeLists(text: string): string {
-  let openFence: string | undefined
-  /** The number of the list's latest item, 0 for a bullet, or `null` outside a list. */
-  let count: number | null = null
-  const lines = text.split('\n').map((line, i, typed) => {
-    if (openFence === undefined) openFence = /^ *(`{3,})/.exec(line)?.[1]
-    else if (line.trim().startsWith(openFence)) openFence = undefined
-    const item = openFence === undefined ? LIST_ITEM.exec(line) : null
-    if (item === null) {
-      if (line.trim() !== '') count = null
-      return line
-    }
-    const [, indent, number, rest] = item
-    const followsItem = count !== null && typed[i - 1]?.trim() !== ''
-    if (followsItem && line.startsWith('  ')) return `${indent}- ${rest}`
-    const changesKind = followsItem && (count === 0) !== (number === undefined)
-    count = number === undefined ? 0 : (count ?? 0) + 1
-    return `${changesKind ? '\n' : ''}${indent}${count === 0 ? '-' : `${count}.`} ${rest}`
-  })
-  return lines.join('\n')
-}
 
 /** At the end of a list item, Enter starts the next one. In an empty item, it ends the list. */
 function continueList(event: KeyboardEvent<HTMLTextAreaElement>): void {

@@ -24,7 +24,6 @@ import type { EditorSession } from '../state/editor-session.ts'
 import { MOVED_TO_DECISION_MESSAGE } from '../state/problems.ts'
 import { useEditor } from './editor-context.ts'
 import { focusForm, focusQuestionField, focusStepField, offerStepField } from './field-focus.ts'
-import { normalizeTypedLists } from './ListField.tsx'
 import { TextField } from './TextField.tsx'
 import './lesson-editor.css'
 
@@ -172,7 +171,6 @@ function WordingFields({ question, onChange }: WordingFieldsProps) {
           placeholder={t('An explanation to show with the answer')}
           rows={2}
           value={question.reply}
-          onInputCapture={normalizeTypedLists}
           onChange={(reply) => onChange({ ...question, reply }, 'reply')}
         />
       )}

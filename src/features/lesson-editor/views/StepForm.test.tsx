@@ -60,15 +60,38 @@ test('an answer that is brought back at another moment is shown, and must be con
 })
 
 test.for([
-  ['> focus: text', 'Today{Enter}1. Elections{Enter}Logs', '- Today\n\n1. Elections\n2. Logs'],
-  ['> focus: text', '3. One{Enter}* Two', '1. One\n\n- Two'],
-  ['> at: 10 ms', '1. One{Enter}   1. Two{Enter}5. Three', '1. One\n   - Two\n2. Three'],
+  ['> focus: text', '1985. A year', '1985. A year'],
+  ['> focus: text', '4. Commit{Enter}Apply{Enter}9. Reply', '4. Commit\n5. Apply\n9. Reply'],
+  [
+    '> focus: text',
+    'Today{Enter}1. Votes{Enter}Logs',
+    '- Today\n1. Votes\n2. Logs',
+    '- Today\n\n1. Votes\n2. Logs',
+  ],
+  ['> focus: text', '3. One{Enter}* Two', '3. One\n* Two', '3. One\n\n- Two'],
+  ['> at: 10 ms', '1. One{Enter}   1. Two{Enter}5. Three', '1. One\n   1. Two\n5. Three'],
   ['> at: 10 ms', '```{Enter}- a{Enter}7. b{Enter}```', '```\n- a\n7. b\n```'],
-] as const)('with %j, typing %j shows and saves %j', async ([step, keys, text]) => {
-  const { readSaved } = open(step)
-  const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Text' })
-  await userEvent.type(field, keys)
-  expect([field.value, readSaved().steps[0]?.text]).toEqual([text, text])
+])(
+  'with %j, typing %j shows %j, and saves the same lists',
+  async ([step = '', keys = '', shown, saved = shown]) => {
+    const { readSaved } = open(step)
+    const field = screen.getByRole<HTMLTextAreaElement>('textbox', { name: 'Text' })
+    await userEvent.type(field, keys)
+    expect([field.value, readSaved().steps[0]?.text]).toEqual([shown, saved])
+  },
+)
+
+test('a pasted bullet stays, though its text starts with a number', async () => {
+  const { readSaved } = open('> focus: text\n\nYears:')
+  await userEvent.type(screen.getByRole('textbox', { name: 'Text' }), '{Enter}')
+  await userEvent.paste('- 1985. A year')
+  expect(readSaved().steps[0]?.text).toBe('Years:\n\n- 1985. A year')
+})
+
+test('an explanation keeps its numbers, nested ones too', async () => {
+  const { readSaved } = open(PICK_SERVERS)
+  await userEvent.type(screen.getByRole('textbox', { name: 'Explanation' }), '4. a{Enter}   7. b')
+  expect(readSaved().steps[0]?.question).toMatchObject({ reply: '4. a\n   7. b' })
 })
 
 test.for([

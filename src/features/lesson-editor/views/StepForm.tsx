@@ -27,7 +27,7 @@ import { chooseImageFile } from './add-images.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusForm } from './field-focus.ts'
 import { ImageField } from './ImageField.tsx'
-import { ListField, normalizeTypedLists } from './ListField.tsx'
+import { ListField } from './ListField.tsx'
 import { QuestionFields } from './QuestionFields.tsx'
 import { listStepMenuItems } from './step-actions.ts'
 import { TextField } from './TextField.tsx'
@@ -115,7 +115,6 @@ function StepFields({ step }: { readonly step: LessonStep }) {
               name="step-text"
               rows={3}
               value={step.text}
-              onInputCapture={normalizeTypedLists}
               onChange={createChangeHandler('text')}
             />
           )}

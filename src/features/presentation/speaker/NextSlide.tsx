@@ -14,7 +14,7 @@ import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { getSlideText } from '#ui/lesson/slide/slide-text.ts'
-import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
+import { MarkupLine } from '#ui/lesson/text/MarkupText.tsx'
 import { getMainLesson, type UpcomingSlide } from '../control/navigation.ts'
 import { PresentedSlide } from '../slides/PresentedSlide.tsx'
 import './speaker.css'
@@ -35,7 +35,7 @@ export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
     <section className="speaker-upcoming" aria-label={t('Next')}>
       <h2>{t('Next')}</h2>
       <p className="visually-hidden">
-        <MarkupText text={title} />
+        <MarkupLine text={title} />
       </p>
       <div className="speaker-upcoming-frame" ref={container} inert aria-hidden="true">
         <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>{frozen && <FrozenSlide run={frozen} />}</div>

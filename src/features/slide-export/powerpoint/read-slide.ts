@@ -126,10 +126,11 @@ const readParagraphs = (nodes: readonly Node[]): Paragraph[] =>
 
 /** Reads a paragraph or a list item, without any list that is nested in it. */
 function readParagraph(block: Element): Paragraph {
+  const list = block.matches('.markup-listitem') ? readListStyle(block) : undefined
   return {
-    runs: readInlineRuns([...block.childNodes]),
+    runs: [...readUncountableNumber(block), ...readInlineRuns([...block.childNodes])],
     spaceBefore: Number.parseFloat(getComputedStyle(block).marginTop),
-    ...(block.matches('.markup-listitem') && { list: readListStyle(block) }),
+    ...(list && { list }),
   }
 }
 
@@ -139,14 +140,32 @@ const readInlineRuns = (nodes: readonly Node[]): TextRun[] =>
     .flatMap(readRuns)
     .map((run, i) => (i === 0 ? { ...run, text: run.text.trimStart() } : run))
 
+/** PowerPoint counts from 1 at least, and up to this. It rejects a file with a list that starts elsewhere. */
+const MAX_LIST_NUMBER = 32_767
+
+/** Returns a list item's number as text if PowerPoint cannot count its list, and otherwise nothing. */
+function readUncountableNumber(block: Element): TextRun[] {
+  const start = readFirstNumber(block)
+  if (start === null || isCountable(start)) return []
+  const position = [...(block.parentElement?.children ?? [])].indexOf(block)
+  return [{ ...readTextStyle(block), text: `${start + position}. ` }]
+}
+
+const isCountable = (start: number): boolean => start >= 1 && start <= MAX_LIST_NUMBER
+
+function readFirstNumber({ parentElement: list }: Element): number | null {
+  const start = list?.dataset['start']
+  return start === undefined ? null : Number(start)
+}
+
 function readListStyle(item: Element): NonNullable<Paragraph['list']> {
   const { display, paddingLeft } = getComputedStyle(item)
   const hasMarker = display === 'list-item' || getComputedStyle(item, '::before').content !== 'none'
-  const markerKind = item.matches('[data-ordered] > *') ? 'number' : 'bullet'
+  const start = readFirstNumber(item)
   const isNested = item.matches('.markup-listitem *')
   const textLeft = measure(item).x + Number.parseFloat(paddingLeft)
   return {
-    marker: hasMarker ? markerKind : 'none',
+    marker: hasMarker && isCountable(start ?? 1) ? (start ?? 'bullet') : 'none',
     level: isNested ? 1 : 0,
     indent: textLeft - measure(item.closest('p') ?? item).x,
   }

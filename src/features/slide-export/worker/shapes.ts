@@ -23,7 +23,8 @@ export interface Paragraph {
   readonly runs: readonly TextRun[]
   /** Set for a list item. The outermost list is at level 0, and `indent` is where the item's text starts. */
   readonly list?: {
-    readonly marker: 'number' | 'bullet' | 'none'
+    /** A number is the one from which the item's list counts. */
+    readonly marker: number | 'bullet' | 'none'
     readonly level: number
     readonly indent: number
   }

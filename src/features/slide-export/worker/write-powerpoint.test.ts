@@ -38,13 +38,13 @@ test('each list item is one paragraph with a real marker, however many runs it h
   const paragraphs = [
     {
       runs: [run('One', { isBold: true }), run(' vote')],
-      list: { marker: 'number', level: 0, indent: 61.3 },
+      list: { marker: 4, level: 0, indent: 61.3 },
     },
     {
       runs: [run('so'), run(' one leader', { isItalic: true })],
       list: { marker: 'bullet', level: 1, indent: 99 },
     },
-    { runs: [run('Two')], list: { marker: 'number', level: 0, indent: 61.3 } },
+    { runs: [run('Two')], list: { marker: 4, level: 0, indent: 61.3 } },
     { runs: [run('The end')] },
   ] as const
   const [slide] = (await write([{ shapes: [title('Rules'), { kind: 'body', box, paragraphs }] }])).slides
@@ -56,6 +56,7 @@ test('each list item is one paragraph with a real marker, however many runs it h
     [null, 'buAutoNum'],
     [null, 'buNone'],
   ])
+  expect(values(slide?.find('a:buAutoNum'), 'startAt')).toEqual(['4', '4'])
 })
 
 test('a table with short rows and empty cells is complete', async () => {

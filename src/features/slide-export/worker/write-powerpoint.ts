@@ -131,7 +131,10 @@ function addTable(slide: PptxGenJS.Slide, { box, columnWidths, rows }: TableShap
 }
 
 /** A list item needs a marker in order to be indented, so an unmarked item gets a no-break space as its marker. */
-const MARKERS = { number: { type: 'number' }, bullet: {}, none: { characterCode: '00A0' } } as const
+const MARKERS = { bullet: {}, none: { characterCode: '00A0' } } as const
+
+const toBullet = (marker: NonNullable<Paragraph['list']>['marker']) =>
+  typeof marker === 'number' ? ({ type: 'number', numberStartAt: marker } as const) : MARKERS[marker]
 
 /**
  * Converts a paragraph to the library's flat list of runs. The library takes a paragraph's style from its first run,
@@ -145,7 +148,7 @@ function toTextProps(
     paraSpaceBefore: paragraphIndex === 0 ? 0 : spaceBefore * POINTS_PER_PIXEL,
     ...(list && {
       // The library applies the indent once for each level, so divide the total among the levels.
-      bullet: { ...MARKERS[list.marker], indent: (list.indent * POINTS_PER_PIXEL) / (list.level + 1) },
+      bullet: { ...toBullet(list.marker), indent: (list.indent * POINTS_PER_PIXEL) / (list.level + 1) },
       indentLevel: list.level,
     }),
   }

@@ -20,7 +20,7 @@ import { TextSlide } from '../layout/TextSlide.tsx'
 import { MajorityLegend } from '../question/MajorityPicker.tsx'
 import { LessonSources } from '../step/LessonSources.tsx'
 import { StepRules } from '../step/StepRules.tsx'
-import { MarkupText } from '../text/MarkupText.tsx'
+import { MarkupLine, MarkupText } from '../text/MarkupText.tsx'
 import { getSlideText, type SlideOption, type SlideText } from './slide-text.ts'
 import '../question/step-content.css'
 import './slide.css'
@@ -96,7 +96,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why,
             {replacement?.title ??
               (words.title !== '' && (
                 <h2>
-                  <MarkupText text={words.title} />
+                  <MarkupLine text={words.title} />
                 </h2>
               ))}
           </div>
@@ -225,7 +225,7 @@ function Caption({ text, question: answeredQuestion = '', options }: SlideText) 
         <div className="slide-options">
           {answeredQuestion !== '' && (
             <p className="slide-question">
-              <MarkupText text={answeredQuestion} />
+              <MarkupLine text={answeredQuestion} />
             </p>
           )}
           {options.map((option) => (

@@ -22,7 +22,7 @@ import { findCorrectAnswer } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatSolution } from '../goal/goal-actions.ts'
 
-/** The words on a slide. All but `position` can have the markup that `MarkupText` renders, and any can be empty. */
+/** The words on a slide. `title` and `question` are for `MarkupLine`, and `body` and `text` for `MarkupText`. Any can be empty. */
 export interface SlideText {
   /**
    * The step's title. A step with a question has the first sentence of its text while it plays, then the question,

@@ -1,7 +1,14 @@
-import { type AriaRole, type ComponentProps, Fragment, type ReactNode, useEffect } from 'react'
+import {
+  type AriaRole,
+  type ComponentProps,
+  type CSSProperties,
+  Fragment,
+  type ReactNode,
+  useEffect,
+} from 'react'
 import type { GlossaryEntry } from '#content/narration/glossary.ts'
 import { type MarkupSpan, parseMarkup } from '#content/narration/markup.ts'
-import { parseTextBlocks, type TextBlock } from '#content/narration/text-blocks.ts'
+import { getFirstNumber, type List, parseTextBlocks, type TextBlock } from '#content/narration/text-blocks.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
 import { linkGlossaryTerms } from '../../components/GlossaryText.tsx'
 import { PaperSectionLink } from '../../components/rich-text.tsx'
@@ -15,14 +22,16 @@ import './markup.css'
  */
 export function MarkupText({ text }: { text: string }) {
   const linkedTerms = new Set<GlossaryEntry>()
-  const renderLine = (line: string) =>
-    parseMarkup(line).map((span, i) => <Fragment key={i}>{renderSpan(span, linkedTerms)}</Fragment>)
+  const renderLine = (line: string) => renderSpans(line, linkedTerms)
   return parseTextBlocks(text).map((block, i) => (
     <Fragment key={i}>
       {i === 0 && block.kind === 'paragraph' ? renderLine(block.text) : renderBlock(block, renderLine)}
     </Fragment>
   ))
 }
+
+/** Like `MarkupText`, for a title or another single line. That has no blocks, so `2. Elections` is no list. */
+export const MarkupLine = ({ text }: { text: string }) => renderSpans(text, new Set())
 
 /** A list, a table or a part of one. It is a span with an ARIA role, because a `<p>` cannot contain block elements. */
 const Block = ({ as: role, ...props }: { as: AriaRole } & ComponentProps<'span'>) => (
@@ -36,16 +45,7 @@ function renderBlock(block: TextBlock, renderLine: (line: string) => ReactNode):
     case 'code':
       return <code className="markup-code-block">{block.text}</code>
     case 'list':
-      return (
-        <Block as="list" data-ordered={block.isOrdered || undefined}>
-          {block.items.map(({ text, children }, i) => (
-            <Block key={i} as="listitem">
-              {renderLine(text)}
-              {children.length > 0 && renderBlock(toBulletList(children), renderLine)}
-            </Block>
-          ))}
-        </Block>
-      )
+      return renderList(block, renderLine)
     case 'table':
       return (
         <Block as="table">
@@ -63,11 +63,29 @@ function renderBlock(block: TextBlock, renderLine: (line: string) => ReactNode):
   }
 }
 
-const toBulletList = (lines: readonly string[]): TextBlock => ({
-  kind: 'list',
-  isOrdered: false,
-  items: lines.map((text) => ({ text, children: [] })),
-})
+/** Each item is given its number, because older browsers ignore where a CSS counter tells a list to start. */
+function renderList(list: List, renderLine: (line: string) => ReactNode): ReactNode {
+  const start = getFirstNumber(list)
+  const digits = `${(start ?? 0) + list.items.length - 1}`.length
+  return (
+    <Block as="list" data-start={start ?? undefined} style={{ '--digits': digits } as CSSProperties}>
+      {list.items.map(({ text, children }, i) => (
+        <Block key={i} as="listitem" style={start === null ? undefined : toNumberStyle(start + i)}>
+          {renderLine(text)}
+          {children.map((nested, j) => (
+            <Fragment key={j}>{renderList(nested, renderLine)}</Fragment>
+          ))}
+        </Block>
+      ))}
+    </Block>
+  )
+}
+
+const toNumberStyle = (number: number) =>
+  ({ listStyleType: `"${number}. "`, '--number': `"${number}"` }) as CSSProperties
+
+const renderSpans = (line: string, linkedTerms: Set<GlossaryEntry>): ReactNode =>
+  parseMarkup(line).map((span, i) => <Fragment key={i}>{renderSpan(span, linkedTerms)}</Fragment>)
 
 function renderSpan(span: MarkupSpan, linkedTerms: Set<GlossaryEntry>): ReactNode {
   switch (span.kind) {
