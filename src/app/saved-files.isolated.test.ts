@@ -215,6 +215,11 @@ test.for([
   expect([events, unreadable]).toEqual([[], [{ line: 1, why: expect.stringContaining('not UTF-8') }]])
 })
 
+test('a trace in a ZIP file is not told to change its encoding', async () => {
+  const { unreadable } = await readTrace(toFile(Buffer.from('PK\x03\x04\x14\0\xff', 'latin1')))
+  expect(unreadable).toEqual([{ line: 1, why: expect.stringContaining('ZIP archive') }])
+})
+
 test('etcd’s text may have the non-breaking spaces of a web page', async () => {
   const text = asText(ETCD_TEXT)
   expect(await readTrace(toFile(text.replaceAll(' ', '\u00a0')))).toEqual(await readTrace(toFile(text)))

@@ -62,7 +62,15 @@ const IMAGE_SIGNATURE = /^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|.{4}fty
 /** Says what a file is if its first bytes show that it is not text in any encoding. Otherwise returns `null`. */
 export function describeBinaryFile(bytes: Uint8Array): string | null {
   const start = bytes.subarray(0, SNIFFED_BYTES)
-  const signature = String.fromCharCode(...start)
+  // Like git, take a zero for the sign of binary data.
+  const text = createFileDecoder(start, { fatal: false }).decode(start)
+  const isBinary = text.includes('\0') && !WIDE_CHARACTERS.test(text)
+  return describeKnownFormat(start) ?? (isBinary ? t('This file is not a text file.') : null)
+}
+
+/** Like `describeBinaryFile`, but only for the formats that people are likely to choose by mistake. */
+export function describeKnownFormat(bytes: Uint8Array): string | null {
+  const signature = String.fromCharCode(...bytes.subarray(0, SNIFFED_BYTES))
   if (signature.startsWith('%PDF-')) return t('This file is a PDF document, not a text file.')
   if (IMAGE_SIGNATURE.test(signature)) return t('This file is an image, not a text file.')
   if (signature.startsWith('PK\x03\x04'))
@@ -70,9 +78,7 @@ export function describeBinaryFile(bytes: Uint8Array): string | null {
     return /\[Content_Types\]\.xml|_rels\/|docProps\/|vnd\.oasis\.opendocument/.test(signature)
       ? t('This file is an office document, not a text file.')
       : t('This file is a ZIP archive. Extract it, and choose the files inside.')
-  // Like git, take a zero for the sign of binary data.
-  const text = createFileDecoder(start, { fatal: false }).decode(start)
-  return text.includes('\0') && !WIDE_CHARACTERS.test(text) ? t('This file is not a text file.') : null
+  return null
 }
 
 /** A little less than the longest string that a browser can hold. Most kinds of file have a lower limit. */

@@ -1,5 +1,5 @@
 import { Gunzip } from 'fflate'
-import { createFileDecoder, type FileDecoder } from '#core/base/file-text.ts'
+import { createFileDecoder, describeKnownFormat, type FileDecoder } from '#core/base/file-text.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { TraceMapping } from '../normalize/conventions.ts'
 import { ArrayToLines } from './array-lines.ts'
@@ -101,11 +101,16 @@ async function streamText(
   }
 }
 
-/** Yields the text of a stream. An invalid byte becomes U+FFFD, since a program may log any bytes as a command. */
+/**
+ * Yields the text of a stream. An invalid byte becomes U+FFFD, since a program may log any bytes as a command.
+ * @throws ReadStopped if the stream is in another format, such as ZIP.
+ */
 async function* decode(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: FileDecoder | undefined
   for await (const bytes of chunks) {
     if (bytes.length === 0) continue
+    const otherFormat = decoder === undefined ? describeKnownFormat(bytes) : null
+    if (otherFormat !== null) throw new ReadStopped(otherFormat)
     decoder ??= createFileDecoder(bytes, { fatal: false })
     yield decoder.decode(bytes, { stream: true })
   }
