@@ -20,6 +20,7 @@ test.for([
 
 test.for([
   ['', ''],
+  ['a stray \0', 'a stray \0'],
   ['PK is a name', 'PK is a name'],
   ['\xff\xfea\0b\0c\0d\0', 'abcd'],
 ] as const)('%j is text', ([bytes, text]) => expect(decode(bytes)).toEqual({ ok: true, text }))

@@ -62,9 +62,10 @@ const IMAGE_SIGNATURE = /^(?:\x89PNG|\xff\xd8\xff|GIF8[79]a|RIFF.{4}WEBP|.{4}fty
 /** Says what a file is if its first bytes show that it is not text in any encoding. Otherwise returns `null`. */
 export function describeBinaryFile(bytes: Uint8Array): string | null {
   const start = bytes.subarray(0, SNIFFED_BYTES)
-  // Like git, take a zero for the sign of binary data.
   const text = createFileDecoder(start, { fatal: false }).decode(start)
-  const isBinary = text.includes('\0') && !WIDE_CHARACTERS.test(text)
+  // Zeros are the sign of binary data, but a stray one in a valid text is not enough.
+  const hasZeros = text.includes('\0\0') || (text.includes('\0') && text.includes('\ufffd'))
+  const isBinary = hasZeros && !WIDE_CHARACTERS.test(text)
   return describeKnownFormat(start) ?? (isBinary ? t('This file is not a text file.') : null)
 }
 
