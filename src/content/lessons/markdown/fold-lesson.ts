@@ -52,7 +52,7 @@ const FENCE = /^ {0,3}(`{3,}(?!.*`)|~{3,}) *(\w*) */
 const HEADING_MARK = /^ {0,3}(?:#{1,3} +|#{2,3}(?=[^#]))/
 const HEADING_ID = /\{#[\w-]+\} *$/
 const CHECKBOX = /^[-*] *\[[ xX]\](?: +|(?=[^(]))/
-const BULLET = /^ *[-*] +/
+const LIST_MARK = /^ *(?:[-*]|\d+\.) +/
 const NOTES_START = /^ {0,3}<!--/
 const NOTES_END = /--> *$/
 const QUOTE_MARK = /^ {0,3}> ?/
@@ -95,7 +95,7 @@ function foldMarks(line: string): string {
   if (NOTES_START.test(folded)) return foldMatch(foldMatch(line, NOTES_START), NOTES_END)
   if (FENCE.test(folded)) return foldMatch(line, FENCE)
   if (RULE.test(folded)) return folded
-  if (!CHECKBOX.test(folded)) return foldMatch(line, BULLET)
+  if (!CHECKBOX.test(folded)) return foldMatch(line, LIST_MARK)
   return foldMatch(line, CHECKBOX, (mark) => endWithSpace(mark.replace(/^(.)\[/, '$1 [')))
 }
 
