@@ -41,6 +41,10 @@ describe('hasBrokenRaftAssumptions', () => {
     expect([0, 1, 2].map((done) => isBroken({}, acts, done))).toEqual([false, true, true])
   })
 
+  it('is false if a bug is turned off at time 0, before it was ever in effect', () => {
+    expect(isBroken({ voteTwice: true }, [change({ voteTwice: false })])).toBe(false)
+  })
+
   it('detects two changes that are unsafe only in combination', () => {
     const joint = { membership: 'joint' } as const
     expect(isBroken(joint, [change({ changeAfterOwnEntry: false })])).toBe(false)

@@ -6,6 +6,7 @@ import { isServer, type ServerId, serverId } from '../../base/ids.ts'
 import { SAFETY_BUG_IDS } from '../../bugs/bugs.ts'
 import type { Host } from '../cluster/host.ts'
 import {
+  getInitialSettingsChanges,
   INTERVENTION_SCHEMAS,
   type Intervention,
   type InterventionFieldTypes,
@@ -158,9 +159,11 @@ export const hasHadUnsafeSetting = (run: RunProgress): boolean =>
 
 /** Lists the settings that a run has had, starting with the initial ones. */
 export function listSettingsSoFar({ setup, interventionCount }: RunProgress): Settings[] {
-  let { settings } = setup
+  const executed = setup.script.slice(0, interventionCount)
+  // A value that is replaced at time 0 was never in effect.
+  let settings = { ...setup.settings, ...getInitialSettingsChanges(executed) }
   const all = [settings]
-  for (const { act } of setup.script.slice(0, interventionCount)) {
+  for (const { act } of executed) {
     if (act.kind !== 'Change') continue
     settings = { ...settings, ...act.settings }
     all.push(settings)
