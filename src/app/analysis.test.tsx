@@ -4,7 +4,9 @@
 import { act, screen, within } from '@testing-library/react'
 import { userEvent } from '@testing-library/user-event'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { buildDemonstrationScenario } from '#content/algorithm/demonstrations/demonstrations.ts'
 import { millis, serverId } from '#core/base/ids.ts'
+import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -14,6 +16,7 @@ import type {
   ViolationSearchRequest,
   ViolationSearchWorkerMessage,
 } from '#features/counterexample/worker/search-messages.ts'
+import { pauseAtTime } from '#services/actions/playback.ts'
 import { startComparison } from '#services/ui-state/ui-store.ts'
 import { clickButton, expectText, pageTitle, region, runCommand } from './testing/controls.ts'
 import { playUntil, press, renderScenario } from './testing/render-app.tsx'
@@ -36,6 +39,23 @@ describe('a comparison', () => {
     await playUntil(() => run.player.now > millis(500))
     await press('{Escape}')
     expect([run.player.now, run.state.getState().playing]).toEqual([millis(500), false])
+  })
+
+  test('says that one side has ended, and does not blame the other for a bug that it never had', async () => {
+    const broken = buildDemonstrationScenario(
+      BUGS.find(({ key }) => key === 'voteTwice') ?? expect.unreachable(),
+    )
+    const repair = scriptItemAtMs(0, { kind: 'Change', settings: { voteTwice: false } })
+    const run = await renderScenario(broken, 0)
+    await act(async () => startComparison({ scenario: { ...broken, script: [repair, ...broken.script] } }))
+    await screen.findByRole('region', { name: 'What if' })
+    act(() => pauseAtTime(run, millis(120)))
+    await expectText(() => region('Original'), sourcePattern('comparedRunEnded'))
+    await expectText(() => region('What if'), sourcePattern('becomesLeader'))
+    await press('y')
+    await expectText(() => region('Original'), /breaks the rule/)
+    await within(region('What if')).findByRole('region', { name: 'Why?' })
+    expect(region('What if').textContent).not.toMatch(/guarantees may fail|run ended/)
   })
 
   test('is opened by a what-if question in a scenario’s steps', async () => {

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { describeMinorRunDifference } from '#content/narration/what-if.ts'
 import { logIndex, millis, serverId } from '#core/base/ids.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
@@ -9,12 +8,11 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { World } from '#core/simulation/world.ts'
-import { sourceText } from '#dev/testing/source-text.ts'
 import { listNetworkLinkOverrides } from '../queries/world.ts'
+import { listLeaderPeriods } from './leader-periods.ts'
 import { findRunDifferences } from './run-diff.ts'
-import { findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from './script-diff.ts'
+import { findDivergenceTime, findScriptItemsOnlyInFirstRun, rescheduleScriptItem } from './script-diff.ts'
 import { type ComparedClusterState, diffClusterStates } from './state-diff.ts'
-import { findLastLeaderAgreementTime, summarizeLeadership } from './status-diff.ts'
 
 const crash = (server: number, ms: number): ScriptItem => ({
   at: millis(ms),
@@ -98,14 +96,15 @@ describe('comparing two runs at the same time', () => {
   })
 
   test.for([
-    [{ kind: 'StallDisk', server: 1, duration: 1_000_000 }, 'a stalled disk'],
-    [{ kind: 'SetSites', sites: [{ name: 'A', servers: [] }], latencies: [[500]] }, 'the servers’ sites'],
-    [{ kind: 'PlaceClient', client: 11, place: { kind: 'server', server: 1 } }, 'the network layout'],
-  ] as const)('notices %j before it has any effect', ([act, detail]) => {
+    [{ kind: 'StallDisk', server: 1, duration: 1_000_000 }, { servers: [{ server: 1, fields: ['stall'] }] }],
+    [
+      { kind: 'SetSites', sites: [{ name: 'A', servers: [] }], latencies: [[500]] },
+      { servers: expect.arrayContaining([{ server: 1, fields: ['site'] }]) },
+    ],
+    [{ kind: 'PlaceClient', client: 11, place: { kind: 'server', server: 1 } }, { network: true }],
+  ] as const)('notices %j before it has any effect', ([act, difference]) => {
     const variant = stateAt(withScript(scriptItemAt(500, act)), 500)
-    expect(describeMinorRunDifference(diffClusterStates(stateAt(DEFAULT_SCENARIO, 500), variant))).toBe(
-      sourceText('onlyDetailsDiffer', { detail }),
-    )
+    expect(diffClusterStates(stateAt(DEFAULT_SCENARIO, 500), variant)).toMatchObject(difference)
   })
 
   test('ignores message serial numbers and RPC IDs', () => {
@@ -165,6 +164,11 @@ describe('script changes', () => {
     expect(findScriptItemsOnlyInFirstRun({ script }, other)).toEqual([])
   })
 
+  test('do not include the order of the settings, which a reload can change', () => {
+    const settings = Object.fromEntries(Object.entries(DEFAULT_SCENARIO.settings).reverse()) as never
+    expect(findDivergenceTime(DEFAULT_SCENARIO, { ...DEFAULT_SCENARIO, settings })).toBe(Infinity)
+  })
+
   test('can be moved past other interventions', () => {
     const [first, second] = script as [ScriptItem, ScriptItem]
     expect(rescheduleScriptItem(script, first, millis(400))).toEqual([second, { ...first, at: millis(400) }])
@@ -172,7 +176,7 @@ describe('script changes', () => {
   })
 })
 
-test('measures leaderless time and the intervals in which leadership differs', () => {
+test('divides a run into periods by who leads', () => {
   const condition = (
     ms: number,
     server: number,
@@ -194,18 +198,14 @@ test('measures leaderless time and the intervals in which leadership differs', (
     condition(200, 1, 'leader', 'down'),
     condition(350, 2, 'leader', 'up', 2),
   ]
-  expect(summarizeLeadership(conditions, millis(200), millis(500))).toEqual({
-    firstLeader: { server: 1, term: 1 },
-    lastLeader: { server: 2, term: 2 },
-    leaderlessMicros: 150_000,
-  })
-  expect(summarizeLeadership(conditions, millis(120), millis(300))).toMatchObject({
-    lastLeader: null,
-    leaderlessMicros: 100_000,
-  })
-  expect(summarizeLeadership(conditions, millis(400), millis(450))).toMatchObject({ leaderlessMicros: 0 })
-  const stable = conditions.slice(0, 3)
-  expect(findLastLeaderAgreementTime(conditions, stable, millis(500))).toBe(millis(200))
-  expect(findLastLeaderAgreementTime(stable, stable, millis(500))).toBe(millis(500))
-  expect(findLastLeaderAgreementTime(stable, conditions.slice(0, 2), millis(500))).toBe(millis(100))
+  expect(listLeaderPeriods(conditions)).toEqual([
+    { leader: null, from: 0, isStartKnown: true },
+    { leader: { server: 1, term: 1 }, from: millis(100), isStartKnown: true },
+    { leader: null, from: millis(200), isStartKnown: true },
+    { leader: { server: 2, term: 2 }, from: millis(350), isStartKnown: true },
+  ])
+  // Once old records are evicted, only each server's last status is left of them.
+  expect(listLeaderPeriods(conditions.slice(3))).toEqual([
+    { leader: { server: 2, term: 2 }, from: millis(350), isStartKnown: false },
+  ])
 })

@@ -1,3 +1,4 @@
+import { dequal } from 'dequal'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 
@@ -6,19 +7,21 @@ import type { ScriptItem, SimulationConfig } from '#core/simulation/model/script
  * they differ. It is 0 if they start differently, and `Infinity` if they are the same run.
  */
 export function findDivergenceTime(first: SimulationConfig, second: SimulationConfig): number {
-  if (serializeInitialState(first) !== serializeInitialState(second)) return 0
+  if (!dequal(getInitialState(first), getInitialState(second))) return 0
   const commonCount = countCommonScriptItems(first, second)
   return Math.min(first.script[commonCount]?.at ?? Infinity, second.script[commonCount]?.at ?? Infinity)
 }
 
-const serializeInitialState = ({ seed, servers, settings, initial }: SimulationConfig): string =>
-  JSON.stringify([seed, servers, settings, initial])
+const getInitialState = ({ seed, servers, settings, initial }: SimulationConfig) => [
+  seed,
+  servers,
+  settings,
+  initial,
+]
 
 /** Returns the length of the common prefix of two runs' scripts. */
 function countCommonScriptItems(first: SimulationConfig, second: SimulationConfig): number {
-  const firstDifference = first.script.findIndex(
-    (item, i) => JSON.stringify(item) !== JSON.stringify(second.script[i]),
-  )
+  const firstDifference = first.script.findIndex((item, i) => !dequal(item, second.script[i]))
   return firstDifference === -1 ? first.script.length : firstDifference
 }
 

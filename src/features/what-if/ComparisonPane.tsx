@@ -20,12 +20,8 @@ import type { LogScrollPosition } from '#ui/pictures/logs/use-log-scroll.ts'
 import { presentationMinFontSize } from '#ui/pictures/ring/layout/ring-layout.ts'
 import { RingPane } from '#ui/pictures/ring/RingPane.tsx'
 import type { RingScene } from '#ui/pictures/ring/scene/shapes.ts'
-import {
-  useComparedRunOutcomeText,
-  useRunComparison,
-  useRunDifferences,
-  useWhatIfChangeSummary,
-} from './hooks.ts'
+import { formatComparisonClaims } from './claims/sentences.ts'
+import { useChanges, useOutcome, useRunComparison, useRunDifferences } from './hooks.ts'
 import { InterventionDragHandles } from './InterventionDragHandles.tsx'
 import { RingDifferenceMarkers } from './RingDifferenceMarkers.tsx'
 import { keepWhatIfScenario } from './state/actions.ts'
@@ -69,7 +65,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
   const hasTimeline = shows === 'timeline' || shows === 'both'
   const canOpenInSimulator = isVariant && !isHomework
   const labels = PANE_LABELS[side]
-  const { text, originalText } = useWhatIfChangeSummary()
+  const changes = useChanges().headers[side].map((claim) => formatComparisonClaims(claim))
   const marks = useCallback((scene: RingScene) => <RingDifferenceMarkers scene={scene} side={side} />, [side])
   const sideBySide = useMemo(
     () => ({
@@ -85,7 +81,7 @@ export function ComparisonPane({ side, shows, logPosition, onExplore, isHomework
     <section className="what-if-side" aria-label={labels.name} ref={pane}>
       <header className="what-if-header">
         <h2>{labels.name}</h2>
-        <span className="what-if-change">{isVariant ? text : originalText}</span>
+        <span className="what-if-change">{changes.join(' · ')}</span>
         {isVariant && <InterventionToolbar />}
         {onExplore === null && (
           <Button
@@ -167,23 +163,15 @@ function ComparedLogs({ label, position }: { label: string; position: LogScrollP
 const longestLog = ({ frame }: RunState): number =>
   Math.max(0, ...(frame?.servers ?? []).map(({ lastIndex }) => lastIndex))
 
-/** The `[headline, detail]` captions of the original and what-if panes, shown until the user makes a change. */
-const PLACEHOLDERS = [
-  [t('This side stays unchanged.'), ''],
-  [t('Try a change here.'), t('Select a server, a message, or an action below.')],
-] as const
-
 /** The second caption has the "Why?" button of both. Like the playback controls, it acts on the original run. */
 function OutcomeCaption({ side, hasWhy }: { side: 0 | 1; hasWhy: boolean }) {
   const { original } = useRunComparison()
-  const outcome = useComparedRunOutcomeText(side)
-  const { text } = useWhatIfChangeSummary()
-  const hasChanges = text !== ''
-  const [headline, detail] = hasChanges ? outcome : PLACEHOLDERS[side]
+  const { headline = [], detail = [] } = useOutcome(side) ?? {}
+  const hint = headline[0]?.id === 'hasNoChange' && t('Select a server, a message, or an action below.')
   return (
     <p className="what-if-caption">
       <span>
-        <b>{headline}</b> {detail}
+        <b>{formatComparisonClaims(...headline)}</b> {hint || formatComparisonClaims(...detail)}
       </span>
       {hasWhy && (
         <RunContext value={original}>

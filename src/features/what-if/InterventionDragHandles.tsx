@@ -7,7 +7,7 @@ import { formatMillisWithoutUnit } from '#ui/components/format.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { timelineCamera } from '#ui/debugger/timeline/camera.ts'
 import { useTimelineMarkerPositions } from '#ui/debugger/timeline/use-marker-positions.ts'
-import { useWhatIfChangeSummary } from './hooks.ts'
+import { useChanges } from './hooks.ts'
 import { rescheduleIntervention } from './state/actions.ts'
 import './what-if.css'
 
@@ -21,12 +21,12 @@ const MICROS_PER_MS = 1000
  * updates during the drag.
  */
 export function InterventionDragHandles() {
-  const { interventions } = useWhatIfChangeSummary()
+  const { added } = useChanges()
   const box = useRef<HTMLDivElement>(null)
   useTimelineMarkerPositions(box)
   return (
     <div className="what-if-handles" ref={box}>
-      {interventions.map((item, i) => (
+      {added.map((item, i) => (
         <Handle key={i} item={item} />
       ))}
     </div>

@@ -1,11 +1,10 @@
-import type { ServerDiffField } from '#analysis/compare/state-diff.ts'
-import { describeServerDifferences } from '#content/narration/what-if.ts'
-import { t } from '#core/i18n/translate.ts'
+import type { ClusterStateDiff } from '#analysis/compare/state-diff.ts'
 import { useRunState } from '#ui/components/hooks/run-context.ts'
 import { MessageOutlines } from '#ui/pictures/ring/drawing/Highlights.tsx'
 import { SERVER_DISC_RADIUS } from '#ui/pictures/ring/layout/glyph-metrics.ts'
 import { formatSvgTransform, type RingLayout } from '#ui/pictures/ring/layout/ring-layout.ts'
 import type { RingScene } from '#ui/pictures/ring/scene/shapes.ts'
+import { type ComparisonClaim, formatComparisonClaims } from './claims/sentences.ts'
 import { useRunDifferences } from './hooks.ts'
 import './what-if.css'
 import '#ui/pictures/ring/drawing/highlights.css'
@@ -27,11 +26,11 @@ export function RingDifferenceMarkers({ scene: { layout, messages }, side }: Pro
   const links = difference.links.length > MAX_LINK_MARKS ? [] : difference.links
   return (
     <g className="diff-marks">
-      {links.map(([from, to]) => (
-        <LinkMark key={`${from}-${to}`} from={from} to={to} layout={layout} />
+      {links.map((link) => (
+        <LinkMark key={String(link)} link={link} layout={layout} />
       ))}
       {difference.servers.map((diff) => (
-        <ServerMark key={diff.server} id={diff.server} aspects={diff.fields} layout={layout} />
+        <ServerMark key={diff.server} diff={diff} layout={layout} />
       ))}
       {!isPlaying && (
         <MessageOutlines
@@ -48,21 +47,13 @@ export function RingDifferenceMarkers({ scene: { layout, messages }, side }: Pro
 const SERVER_MARK_OFFSET = { x: -SERVER_DISC_RADIUS * 0.98, y: -SERVER_DISC_RADIUS * 0.92 }
 
 /** A ≠ sign next to a server, with a tooltip that lists how it differs between the two compared runs. */
-function ServerMark({
-  id,
-  aspects,
-  layout,
-}: {
-  id: number
-  aspects: readonly ServerDiffField[]
-  layout: RingLayout
-}) {
-  const position = layout.servers[id - 1]
+function ServerMark({ diff, layout }: { diff: ClusterStateDiff['servers'][number]; layout: RingLayout }) {
+  const position = layout.servers[diff.server - 1]
   if (position === undefined) return null
   return (
     <g transform={formatSvgTransform(position, layout.scale)}>
       <g transform={`translate(${SERVER_MARK_OFFSET.x} ${SERVER_MARK_OFFSET.y})`}>
-        <NotEqualSign title={describeServerDifferences(aspects)} />
+        <NotEqualSign claim={{ id: 'serverDiffers', ...diff }} />
       </g>
     </g>
   )
@@ -74,7 +65,8 @@ const LINK_MARK_OFFSET_PX = 21
 const MIN_LINK_MARK_SCALE = 0.7
 
 /** A ≠ sign on the link between two servers, a little past its midpoint. */
-function LinkMark({ from, to, layout }: { from: number; to: number; layout: RingLayout }) {
+function LinkMark({ link, layout }: { link: ClusterStateDiff['links'][number]; layout: RingLayout }) {
+  const [from, to] = link
   const start = layout.servers[from - 1]
   const end = layout.servers[to - 1]
   if (start === undefined || end === undefined) return null
@@ -86,14 +78,14 @@ function LinkMark({ from, to, layout }: { from: number; to: number; layout: Ring
   const position = { x: start.x + dx * fraction, y: start.y + dy * fraction }
   return (
     <g transform={formatSvgTransform(position, Math.max(MIN_LINK_MARK_SCALE, layout.scale))}>
-      <NotEqualSign title={t(/* id: linkCutInOneRun */ 'This link is cut in only one of the two runs.')} />
+      <NotEqualSign claim={{ id: 'linkDiffers', link }} />
     </g>
   )
 }
 
-const NotEqualSign = ({ title }: { title: string }) => (
+const NotEqualSign = ({ claim }: { claim: ComparisonClaim }) => (
   <g className="diff-badge">
-    <title>{title}</title>
+    <title>{formatComparisonClaims(claim)}</title>
     <circle r={11} />
     <path d="M-5-2.5H5M-5 2.5H5M3-6-3 6" />
   </g>

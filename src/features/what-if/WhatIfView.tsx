@@ -6,6 +6,7 @@
 import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useEffect, useState } from 'react'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { pauseAtTime, stepPlayback, togglePlayback } from '#services/actions/playback.ts'
@@ -13,6 +14,7 @@ import { closeWhy, getWhyStore, isWhyOpen, openWhy } from '#services/actions/why
 import { createPresentationKeyBindings, type ViewCommandHandler } from '#services/commands/command.ts'
 import { BUILT_IN_UI_COMMANDS, hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getCurrentStep, getLessonStore, jumpToStep } from '#services/lesson-player/lesson-state.ts'
+import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { showSavedAnswers } from '#services/sharing/saved-answers.ts'
 import {
   activeComparison,
@@ -43,13 +45,14 @@ import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
+import { formatComparisonClaims } from './claims/sentences.ts'
 import {
   RunComparisonContext,
+  useChanges,
   useComparedRunsSelector,
   useRunComparison,
   useRunDifferences,
   useStartRunComparison,
-  useWhatIfChangeSummary,
 } from './hooks.ts'
 import { cancelRunComparison, findNextDifference, goToNextDifference } from './state/actions.ts'
 import { isComparisonOver, type RunComparison } from './state/comparison.ts'
@@ -236,7 +239,7 @@ function QuestionHeading({ question: { text, reply, until } }: { question: WhatI
 /** Shows the what-if question, with buttons to leave, present and share. */
 function ComparisonHeader({ isHomework }: { isHomework: boolean }) {
   const comparison = useRunComparison()
-  const { question } = useWhatIfChangeSummary()
+  const question = useDefaultTitle()
   const title = useUiState(({ mode }) => mode.comparison?.title)
   return (
     <SiteHeader
@@ -268,6 +271,17 @@ function ComparisonHeader({ isHomework }: { isHomework: boolean }) {
   )
 }
 
+/** Returns the change as a question, such as "What if S1 crashes?", or the name of the second scenario. */
+function useDefaultTitle(): string {
+  const { original, variant } = useRunComparison()
+  const { question, removed } = useChanges()
+  const { name } = variant.state.getState().scenario
+  // A variant that has its own name and omits some of the original's script is a scenario in itself, such as
+  // another ending of Figure 8. No single question describes it.
+  if (removed.length > 0 && name !== original.state.getState().scenario.name) return formatScenarioTitle(name)
+  return question ? formatComparisonClaims(question) : t('What if…?')
+}
+
 /** The playback controls shared by the original and what-if runs. */
 function ComparisonFooter({ children }: PropsWithChildren) {
   const comparison = useRunComparison()
@@ -275,9 +289,8 @@ function ComparisonFooter({ children }: PropsWithChildren) {
   const presenting = useUiState(isPresenting)
   const hasSteps = useCurrentStep() !== undefined
   const isOver = useComparedRunsSelector(() => isComparisonOver(comparison))
-  const endReason = isOver
-    ? t('Both runs end here because something happened that Raft does not allow.')
-    : null
+  const endReason = isOver ? formatComparisonClaims({ id: 'bothHaveEnded' }) : null
+  const { seed } = useChanges()
   return (
     <section className="what-if-footer transport" aria-label={t('Playback')}>
       {presenting && (
@@ -300,7 +313,7 @@ function ComparisonFooter({ children }: PropsWithChildren) {
       </div>
       <SeekBar />
       <p className="what-if-note">
-        {t('Both runs use the same clock and random seed. Log entries that differ are outlined.')}
+        {joinSentences(seed ? formatComparisonClaims(seed) : '', t('Log entries that differ are outlined.'))}
       </p>
       {children}
       <DifferenceButtons endReason={endReason} />
@@ -328,9 +341,7 @@ function DifferenceButtons({ endReason }: { endReason: string | null }) {
       )}
       <Button
         disabledReason={
-          next === undefined
-            ? (endReason ?? t('No further differences so far. Keep playing to look for more.'))
-            : null
+          next === undefined ? (endReason ?? formatComparisonClaims({ id: 'noFurtherDifferences' })) : null
         }
         onClick={() => goToNextDifference(comparison)}
       >

@@ -22,10 +22,10 @@ import { seekToTime, stepPlayback, togglePlayback } from '#services/actions/play
 import { listEpisodes, replayEpisode } from '#services/actions/replay.ts'
 import { speakerWindowUrlFragment } from '#services/routing/routes.ts'
 import { activeComparison, endComparison } from '#services/ui-state/ui-store.ts'
+import { formatComparisonClaims } from '../claims/sentences.ts'
 import { listWhatIfActionsForServer, tryWhatIf } from '../controls.ts'
 import { keepWhatIfScenario } from './actions.ts'
-import { hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
-import { describeComparisonOutcomes } from './outcome.ts'
+import { describeShownOutcomes, hasRunEnded, type RunComparison, startRunComparison } from './comparison.ts'
 // Stepping loads this on demand, which can take longer than a test waits for its step to begin.
 import '#engine/client/run/cluster-problems.ts'
 
@@ -377,7 +377,11 @@ async function outcomesWith(seed: number, ...changes: ScriptItem[]): Promise<str
   for (let ms = 3; ms < 120; ms++) {
     for (const run of [original, other]) seekToTime(run, millis(ms))
     await settle()
-    shown.add(describeComparisonOutcomes(original, other, times[0], lags).flat().join(' '))
+    const [a, b] = [original.state.getState().frame, other.state.getState().frame]
+    assert(a !== null && b !== null, 'both runs have a frame')
+    const differences = { times, lags, stateDiff: diffClusterStates(a, b) }
+    const outcomes = describeShownOutcomes({ original, variant: other }, differences) ?? []
+    shown.add(formatComparisonClaims(...outcomes.flatMap(({ headline, detail }) => [...headline, ...detail])))
   }
   original.close()
   other.close()

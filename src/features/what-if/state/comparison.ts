@@ -1,6 +1,5 @@
 import { dequal } from 'dequal'
 import { createStore, type StoreApi } from 'zustand/vanilla'
-import type { RunDifferences } from '#analysis/compare/run-diff.ts'
 import { findDivergenceTime } from '#analysis/compare/script-diff.ts'
 import { type ClusterStateDiff, diffClusterStates } from '#analysis/compare/state-diff.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -16,6 +15,8 @@ import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { serializeScenarioCompact } from '#services/persistence/scenario-repository.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '#services/ui-state/ui-store.ts'
+import { toComparedRun } from '../claims/compared-run.ts'
+import { describeOutcomes, type RunDifferencesSoFar } from '../claims/outcome.ts'
 
 /**
  * Two runs on a shared clock: the user's original, and a variant with the what-if changes. Each has its own worker. The
@@ -114,6 +115,18 @@ export const hasRunEnded = ({ state }: Run): boolean => (state.getState().frame?
 export const isComparisonOver = ({ original, variant }: RunComparison): boolean =>
   hasRunEnded(original) && hasRunEnded(variant)
 
+/** Returns the captions of the original and of the variant, or `null` until both have a frame. */
+export function describeShownOutcomes(
+  { original, variant }: Pick<RunComparison, 'original' | 'variant'>,
+  differences: RunDifferencesSoFar,
+) {
+  const [left, right] = [original, variant].map(({ state, records }) => {
+    const { scenario, frame } = state.getState()
+    return frame && toComparedRun(scenario, frame, records)
+  })
+  return left && right ? describeOutcomes(left, right, differences, Math.floor(original.player.now)) : null
+}
+
 /** If a comparison has a time to play `until`, playback speeds up to get there within this many ms. */
 const MAX_PLAYBACK_MS = 30_000
 
@@ -163,12 +176,6 @@ function completeInstantOnceDiverged(original: Run, variant: Run): () => void {
   }
   check()
   return variant.state.subscribe(({ scenario }, before) => scenario === before.scenario || check())
-}
-
-/** The differences found so far between two runs. */
-export interface RunDifferencesSoFar extends RunDifferences {
-  /** How the two runs' cluster states differ at the current playback position. */
-  readonly stateDiff: ClusterStateDiff
 }
 
 const NO_DIFFERENCE: ClusterStateDiff = {
