@@ -9,11 +9,13 @@ import { expect, test } from 'vitest'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { crashOrRestartServer } from '#services/actions/cluster.ts'
+import { undoEdit } from '#services/actions/edit.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
-import { activeComparison } from '#services/ui-state/ui-store.ts'
+import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import { visitLesson } from '#ui/caption/why/visit-lesson.ts'
 import { executeUiCommand, getActiveViewRun } from '#ui/components/extensions/command-table.ts'
 import { clickButton } from './testing/controls.ts'
@@ -103,6 +105,9 @@ test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
       done.push(name)
       const wayBack = await move()
       if (wayBack !== undefined) entries.splice(++index, Infinity, { wayBack })
+      // A comparison does not outlast a change to its original.
+      if (name === 'edit' && entries[index + 1]?.page?.kind === `${entry.page.kind} comparison`)
+        entries.length = index + 1
       await settled()
       if (isReturn) expect(readPage(), `${done}`).toEqual(entries[index]?.page)
       expect(readWayBack(), `${done}`).toBe(entries[index]?.wayBack)
@@ -110,3 +115,29 @@ test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))(
     }
   },
 )
+
+test('Forward reopens a comparison only with the run that it was made from', async () => {
+  history.pushState(null, '')
+  const run = await renderScenario(FRESH_SCENARIO, 400)
+  const go = async (leave: () => void) => {
+    await arriveAfter(leave)
+    await settled()
+  }
+  act(() => executeUiCommand(run, 'whatIf.start'))
+  await settled()
+  act(() => crashOrRestartServer(getShownRun(), 1))
+  await settled()
+  const comparison = readPage()
+  await go(() => history.back())
+  await clickButton('Split the network')
+  await go(() => history.forward())
+  expect([activeComparison(), uiStore.getState().toast?.text]).toEqual([
+    null,
+    sourceText('comparisonOutdated'),
+  ])
+  expect(readPage().script).toMatchObject([{ act: { kind: 'Partition' } }])
+  act(() => undoEdit(run))
+  await settled()
+  await go(() => history.forward())
+  expect(readPage()).toEqual(comparison)
+})

@@ -7,7 +7,7 @@ import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useDeep } from '#ui/components/hooks/use-deep.ts'
 import { type Changes, describeChanges } from './claims/changes.ts'
 import type { Outcome, RunDifferencesSoFar } from './claims/outcome.ts'
-import { autosaveRunComparison } from './state/autosave.ts'
+import { autosaveRunComparison, closeIfOutdated } from './state/autosave.ts'
 import { describeShownOutcomes, type RunComparison, startRunComparison } from './state/comparison.ts'
 
 /** Provides the two compared runs to the components of the what-if view. */
@@ -41,6 +41,7 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
   const original = useRun()
   const [comparison, setComparison] = useState<RunComparison | null>(null)
   useEffect(() => {
+    if (whatIf.savedState !== undefined && closeIfOutdated(original)) return
     const started = startRunComparison(original, whatIf, startSimulationWorker)
     const stopAutosave = autosaveRunComparison(started, whatIf)
     setComparison(started)

@@ -18,6 +18,8 @@ export interface SavedComparison {
   /** The playback position and selection when the comparison began. */
   readonly begun: Encoded<ScenarioViewState>
   readonly title?: string | undefined
+  /** The original's scenario, serialized on one line. Absent up to version 2.0. */
+  readonly original?: string
 }
 
 const parse = (json: unknown) => json as (SavedComparison & { readonly place?: string }) | null
@@ -50,7 +52,7 @@ export async function restoreSavedRunComparison({ isRequested = false } = {}): P
 }
 
 /** Returns the stored comparison, or `null` if there is none or it is malformed. */
-function readSavedComparison(key: string): SavedComparison | null {
+export function readSavedComparison(key: string): SavedComparison | null {
   const stored = savedComparisons.get(key) ?? readOlderComparison(key)
   return typeof stored?.journal === 'string' && Number.isFinite(stored.begun?.at) ? stored : null
 }
