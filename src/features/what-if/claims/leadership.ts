@@ -86,7 +86,7 @@ function hasLostSince({ periods }: ComparedRun, leader: Leader, from: number): b
   return lastIndex >= 0 && next !== undefined && next.from >= from
 }
 
-/** Returns the status with which a leader took office, or `undefined` if the records begin later. */
+/** Returns the status with which a leader took office, unless the records lack an election in its present term. */
 function findElection(
   { statusChanges }: ComparedRun,
   { server, term }: Leader,
