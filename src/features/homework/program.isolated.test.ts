@@ -87,7 +87,7 @@ test('a worker that fails gives no score until the file is added again', async (
   const program = { source: '0', passedStage: 2 }
   worker.mockRejectedValueOnce(new Error('offline')).mockRejectedValueOnce(new Error('offline'))
   const report = await grade(program)
-  expect(formatGradesAsCsv(report).match(/Not graded/g)).toHaveLength(2)
+  expect(formatGradesAsCsv(report)).toContain(`\nAda,a1,,5,0,,"${sourceText('codeNotChecked')}",`)
   expect(report.students.map(describeIrregularities)).toEqual([sourceText('codeNotChecked')])
   expect((await grade(program, program)).students).toMatchObject([{ hasUncheckedCode: false }])
 })

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { resolveAssignment } from './assignment.ts'
 import { buildClassReport } from './class-report.ts'
@@ -103,6 +104,12 @@ test('two students with one name get their own scores and IDs, with nothing to f
     `Wei Zhang,w1,1,${total},1,1,0,0,,a.json`,
     `Wei Zhang,w2,0,${total},1,0,0,0,,a.json`,
   ])
+})
+
+test('a file that is not graded has empty cells, and the reason under Notes', () => {
+  const report = buildClassReport([{ ...fileOf('Ada', 'a1', RIGHT), link: null }])
+  const reason = sourceText('fileMatchesNoLink', { fileName: 'a.json' })
+  expect(formatGradesAsCsv(report)).toContain(`\nAda,a1,,,1,,0,0,"${reason}",a.json`)
 })
 
 test('equal answers under two IDs are no duplicates', () => {

@@ -1,4 +1,4 @@
-// The sentences and the CSV export of the teacher's homework report. Most of the sentences are notes on a student's
+// The sentences and the exported table of the teacher's homework report. Most of the sentences are notes on a student's
 // result files, such as that a file seems to have been edited.
 //
 // The functions that return `string[]` return one sentence or none, so that callers can spread them into a list.
@@ -200,10 +200,13 @@ export function describeProgramCheck({ files, submission }: StudentResult): stri
 export const formatFileNames = (files: readonly GradedFile[]): string =>
   files.map(({ fileName }) => revealInvisibleChars(fileName)).join('; ')
 
-/** Formats the class's scores as CSV, with one row per student and one column per item. */
-export function formatGradesAsCsv(report: ClassReport): string {
+/**
+ * Lists the rows of an export: the headings, and then one row per student, with a column per item. A score that is
+ * unknown is `null`, because a course site rejects a file with words in its place. The notes give the reason.
+ */
+export function tabulateGrades(report: ClassReport): (string | number | null)[][] {
   const titles = report.students[0]?.grade.items.map(({ title }) => title) ?? []
-  return formatCsv([
+  return [
     [
       t('Student'),
       t('Student ID'),
@@ -219,13 +222,16 @@ export function formatGradesAsCsv(report: ClassReport): string {
       return [
         result.student.name,
         result.student.id,
-        describeUnknownScore(result) ?? score,
+        describeUnknownScore(result) === null ? score : null,
         result.link === null ? null : total,
         answered,
-        ...items.map((item) => describeUnknownScore(result, item) ?? item.score),
+        ...items.map((item) => (describeUnknownScore(result, item) === null ? item.score : null)),
         describeIrregularities(result),
         formatFileNames(result.files),
       ]
     }),
-  ])
+  ]
 }
+
+/** Formats the class's scores as CSV, for a course site. */
+export const formatGradesAsCsv = (report: ClassReport): string => formatCsv(tabulateGrades(report))
