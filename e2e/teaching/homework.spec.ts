@@ -173,6 +173,7 @@ test('two students complete an assignment, and grading ignores a tampered score'
   const csv = await download(page, 'Export CSV')
   expect(csv).toContain(`\n'${MALLORY},007,1,${TOTAL},3,0,1,0,`)
   expect(csv).toContain(`\n${ADA},ada@example.edu,4,${TOTAL},4,1,2,1,,ada.json`)
+  expect(await download(page, 'Export Excel')).toContain('xl/workbook.xml')
 
   await test.step('switching the language asks before it discards the files', async () => {
     await button(page, /^Language/).click()

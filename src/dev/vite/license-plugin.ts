@@ -14,6 +14,8 @@ export const FONT_PACKAGES = ['inter-ui', '@fontsource-variable/jetbrains-mono']
 /** Matches a module's ID up to its package's folder. An ID that starts with NUL is a virtual module, with no folder. */
 const PACKAGE_FOLDER = /^(?!\0).*\/node_modules\/(@[^/]+\/)?[^/]+/
 const LICENSE_FILE = /^(licen[cs]e|copying|notice)/i
+/** The dependencies that never ship: types, and the ZIP library that write-excel-file uses only in Node.js. */
+const UNBUNDLED_DEPENDENCY = /^(@types\/|archiver-node$)/
 const SEPARATOR = `\n\n${'-'.repeat(80)}\n\n`
 /** Tells a browser that the text is UTF-8, even if the server does not. */
 const BYTE_ORDER_MARK = '\uFEFF'
@@ -63,7 +65,7 @@ function withDependencies(folders: ReadonlySet<string>): string[] {
   // Set iteration also visits the items added during the loop.
   for (const folder of allFolders)
     for (const name of Object.keys(readManifest(folder).dependencies ?? {}))
-      if (!name.startsWith('@types/')) allFolders.add(findPackage(name, folder))
+      if (!UNBUNDLED_DEPENDENCY.test(name)) allFolders.add(findPackage(name, folder))
   return [...allFolders]
 }
 

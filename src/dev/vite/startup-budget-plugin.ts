@@ -10,7 +10,7 @@ const STARTUP_ASSETS = /^assets\/(worker-[\w-]{8}\.js|.+\.woff2)$/
 /** Large modules that the first screen does not need. */
 const ON_DEMAND_MODULES = [
   /\/@base-ui\/react\/(menu|dialog|popover|autocomplete|tabs)\//,
-  /\/node_modules\/(pptxgenjs|react-resizable-panels)\//,
+  /\/node_modules\/(pptxgenjs|react-resizable-panels|write-excel-file)\//,
   /\/node_modules\/(@codemirror|@lezer|@jitl|quickjs-emscripten-core|acorn)\//,
   /\/src\/ui\/debugger\/(timeline\/Timeline|algorithm\/AlgorithmPanel)\.tsx/,
   /\/src\/ui\/controls\/actions\/(server|target)-actions\.ts/,

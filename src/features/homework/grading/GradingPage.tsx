@@ -7,6 +7,7 @@ import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { navigate, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { gradingUrlFragment } from '#services/routing/routes.ts'
+import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
@@ -53,12 +54,13 @@ export function GradingPage({ assignment: opened }: { assignment: Assignment }) 
     groupingStore.setState({}, true)
   }
   const { input, openFileDialog } = useFileInput((...chosen) => void add(chosen), { multiple: true })
-  const exportCsv = () =>
-    downloadFile(
-      `${toFileNameStem(assignment.title) ?? 'homework'}.grades.csv`,
-      formatGradesAsCsv(report),
-      'text/csv',
-    )
+  const fileStem = `${toFileNameStem(assignment.title) ?? 'homework'}.grades`
+  const exportCsv = () => downloadFile(`${fileStem}.csv`, formatGradesAsCsv(report), 'text/csv')
+  const exportXlsx = async () => {
+    const module = await import('../data/spreadsheet.ts').catch(notifyChunkLoadError)
+    const file = await module?.writeGradesAsXlsx(report)
+    if (file) downloadFile(`${fileStem}.xlsx`, file, file.type)
+  }
   const busyReason = pendingCount > 0 ? t('Wait until all files are graded.') : null
   const otherIds = report.rejected.flatMap(({ assignmentId }) => assignmentId ?? [])
   const switchTo = async ({ link }: SavedAssignment) => {
@@ -70,6 +72,7 @@ export function GradingPage({ assignment: opened }: { assignment: Assignment }) 
     setChosenLink(undefined)
   }
   const hasGrades = report.students.length > 0
+  const whyNoExport = busyReason ?? (hasGrades ? null : t('Add result files first.'))
   const skipped = report.duplicates.length + report.rejected.length
   return (
     <PageLayout title={t('Grade “{title}”', { title: assignment.title })}>
@@ -88,12 +91,11 @@ export function GradingPage({ assignment: opened }: { assignment: Assignment }) 
           <Button variant={hasGrades || otherIds.length > 0 ? 'plain' : 'primary'} onClick={openFileDialog}>
             <FolderOpen aria-hidden="true" /> {t('Add files…')}
           </Button>
-          <Button
-            variant={hasGrades ? 'primary' : 'plain'}
-            disabledReason={busyReason ?? (hasGrades ? null : t('Add result files first.'))}
-            onClick={exportCsv}
-          >
+          <Button variant={hasGrades ? 'primary' : 'plain'} disabledReason={whyNoExport} onClick={exportCsv}>
             <Download aria-hidden="true" /> {t('Export CSV')}
+          </Button>
+          <Button disabledReason={whyNoExport} singleClick onClick={() => void trackWork(exportXlsx())}>
+            <Download aria-hidden="true" /> {t('Export Excel')}
           </Button>
           {files.length > 0 && (
             <Button variant="quiet" disabledReason={busyReason} onClick={startOver}>
