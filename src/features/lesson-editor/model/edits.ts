@@ -83,17 +83,21 @@ function toOwnStep(step: LessonStep): LessonStep {
 
 /**
  * Changes the shown step. An included step stays a reference, unless its run, moment or answer changes. A new moment
- * replaces the stage too, and marks a written answer for review unless it comes with its own question.
+ * replaces the stage too, and marks a written answer for review, even if a decision takes that question's place.
  */
 export function updateStep(draft: Draft, change: Partial<LessonStep>): Draft {
   return replaceStep(draft, (step) => {
-    const outdatesAnswer = change.at !== undefined && change.question === undefined && hasWrittenAnswer(step)
-    const changed = { ...step, ...change, ...(outdatesAnswer && { needsReview: true }) }
-    const { stage: _, ...withoutStage } = changed
+    const { stage, needsReview, ...fields } = { ...step, ...change }
     const leavesStage = change.at !== undefined && change.stage === undefined
-    return leavesStage || !canStopAtStage(changed) ? withoutStage : changed
+    const changed = { ...fields, ...(stage && !leavesStage && canStopAtStage(fields) && { stage }) }
+    const outdatesAnswer = hasWrittenAnswer(step) && !isSameMoment(step, changed)
+    return needsReview || outdatesAnswer ? { ...changed, needsReview: true } : changed
   })
 }
+
+/** Whether two steps stop at the same position and stage. */
+export const isSameMoment = (a: LessonStep, b: LessonStep): boolean =>
+  a.at === b.at && a.skip === b.skip && a.stage === b.stage
 
 function replaceStep(draft: Draft, change: (step: LessonStep) => LessonStep): Draft {
   const step = getShownStep(draft)

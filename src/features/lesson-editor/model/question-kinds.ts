@@ -5,6 +5,7 @@ import { isSameScene, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { type DecisionChoice, listDecisionChoices } from './decisions.ts'
+import { isSameMoment } from './edits.ts'
 
 /** What the form offers for a step: a kind of question, or none. */
 export type QuestionKind = Question['kind'] | 'none'
@@ -41,7 +42,11 @@ export function changeQuestionKind(
     return choice && { ...choice, ...reference }
   }
   const question = earlier?.question ?? createQuestion(kind)
-  const change = { ...(step.question?.kind === 'decide' && findOwnMoment(former)), question, ...reference }
+  const change = {
+    ...(step.question?.kind === 'decide' && findOwnMoment(step, former)),
+    question,
+    ...reference,
+  }
   return earlier && isAnswerOutdated(earlier, { ...step, ...change })
     ? { ...change, needsReview: true }
     : change
@@ -50,22 +55,31 @@ export function changeQuestionKind(
 /** Whether a former step has a written answer that was not confirmed for the run and moment that `step` shows. */
 function isAnswerOutdated(earlier: LessonStep, step: LessonStep): boolean {
   if (step.scene === null || !hasWrittenAnswer(earlier)) return false
-  const hasMoved = earlier.at !== step.at || earlier.skip !== step.skip || earlier.stage !== step.stage
-  return earlier.needsReview || hasMoved || !isSameScene(earlier.scene, step.scene)
+  return earlier.needsReview || !isSameMoment(earlier, step) || !isSameScene(earlier.scene, step.scene)
 }
 
 /** Lists the decisions that a step can ask about. They follow the moment that it had before a decision moved it. */
 export function listDecisions(step: LessonStep, former: FormerSteps): DecisionChoice[] {
-  const start = step.question?.kind === 'decide' ? { ...step, ...findOwnMoment(former) } : step
+  const start = step.question?.kind === 'decide' ? { ...step, ...findOwnMoment(step, former) } : step
   return step.scene === null ? [] : listDecisionChoices(step.scene, start)
 }
 
-/** Returns the moment and picture that a step had before it asked for a decision, if they are known. */
-function findOwnMoment(former: FormerSteps): Partial<LessonStep> | undefined {
+/**
+ * Returns the moment and picture that a step had before it asked for a decision, if they are known. In the same run, it
+ * then needs a review only if it did before.
+ */
+function findOwnMoment({ scene }: LessonStep, former: FormerSteps): Partial<LessonStep> | undefined {
   const step = former.findLast((other) => getQuestionKind(other) !== 'decide')
   if (step === undefined) return undefined
-  const { at, skip, stage, targets, shows } = step
-  return { at, skip, targets, shows, ...(stage && { stage }) }
+  const { at, skip, stage, targets, shows, needsReview = false } = step
+  return {
+    at,
+    skip,
+    targets,
+    shows,
+    ...(stage && { stage }),
+    ...(isSameScene(step.scene, scene) && { needsReview }),
+  }
 }
 
 /** Returns the decision that a step asked about earlier, as far as it still happens. Otherwise, returns the first. */

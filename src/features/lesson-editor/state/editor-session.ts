@@ -41,6 +41,7 @@ import {
 } from '../model/edits.ts'
 import type { FormerSteps } from '../model/question-kinds.ts'
 import { loadFormerSteps, recordFormerSteps } from './former-steps.ts'
+import { markOutdatedAnswers } from './outdated-answers.ts'
 
 /** What the editor shows. */
 export interface EditorState {
@@ -66,6 +67,8 @@ export class EditorSession {
   private originalFormatting = NO_ORIGINAL
   /** The text that `draft` and `parseError` describe. */
   private parsedText: string | null = null
+  /** The undo group of the latest typing in the Markdown view, or `null` if `draft` has all that was typed. */
+  private unreadTyping: string | null = null
   /** The steps that the last `cut` removed. */
   private cutSteps: readonly LessonStep[] = []
   /** The latest toast of `showToastUntilEdit`. */
@@ -115,7 +118,12 @@ export class EditorSession {
       this.state.setState({ text: saved.text })
       if (view === 'slides') this.read()
     })
+    // Answers that the Markdown view has outdated must be marked before the lesson is used elsewhere.
+    const read = () => void this.read()
+    addEventListener('pagehide', read)
     return () => {
+      read()
+      removeEventListener('pagehide', read)
       stopUpdatingUrl()
       stopFollowing()
       // Another page, such as Assign, would not show what its Undo does.
@@ -175,7 +183,8 @@ export class EditorSession {
     if (textWithImages === this.state.getState().text) return
     const id = this.save()
     this.state.setState({ text })
-    updateLesson(id, text, { field: `markdown ${this.state.getState().selectCallCount} ${cursorMoveCount}` })
+    this.unreadTyping = `markdown ${this.state.getState().selectCallCount} ${cursorMoveCount}`
+    updateLesson(id, text, { field: this.unreadTyping })
   }
 
   /**
@@ -223,9 +232,11 @@ export class EditorSession {
 
   /** Switches to a view. Coming from Markdown, pass the line of the cursor, whose step is then selected. */
   showView(view: EditorState['view'], line?: number): void {
+    // Reading can add lines.
+    const { text } = this.state.getState()
     this.read()
     this.state.setState({ view })
-    if (line !== undefined) this.select(this.findStepAtLine(line))
+    if (line !== undefined) this.select(this.findStepAtLine(text, line))
     if (this.state.getState().notice === '') this.saveIncludedChecksums()
   }
 
@@ -237,10 +248,14 @@ export class EditorSession {
 
   /**
    * Parses the text, if it has changed, into `draft` or `parseError`. Returns the mistake, or `null` if there is none.
+   * If typing has outdated a written answer, this adds the mark for review to the text.
    */
   read(): LessonMistake | null {
     const { text, draft, parseError } = this.state.getState()
-    if (text === this.parsedText) return parseError
+    if (text === this.parsedText) {
+      if (parseError === null) this.unreadTyping = null
+      return parseError
+    }
     this.parsedText = text
     const parsed = parseLessonFile(text)
     if (!parsed.ok) {
@@ -253,7 +268,20 @@ export class EditorSession {
     const indexById = lesson.steps.findIndex(({ id }) => draft !== null && id === getShownStep(draft)?.id)
     const index = indexById === -1 ? Math.min(draft?.index ?? 0, lesson.steps.length - 1) : indexById
     this.state.setState({ draft: { lesson, index }, parseError: null })
+    const undoGroup = this.unreadTyping
+    this.unreadTyping = null
+    if (draft !== null && undoGroup !== null) this.saveReviewMarks(draft.lesson, { lesson, index }, undoGroup)
     return null
+  }
+
+  /** Marks the answers that have become outdated since `former`. Undo removes the marks along with the latest typing. */
+  private saveReviewMarks(former: Lesson, draft: Draft, undoGroup: string): void {
+    const lesson = markOutdatedAnswers(former, draft.lesson)
+    if (lesson === draft.lesson) return
+    const text = formatLesson(lesson, this.originalFormatting)
+    this.parsedText = text
+    this.state.setState({ text, draft: { ...draft, lesson } })
+    updateLesson(this.save(), text, { field: undoGroup })
   }
 
   /** Saves the lesson if it is new, and returns its ID. */
@@ -278,8 +306,8 @@ export class EditorSession {
    * Returns the index of the step that a 1-based line is part of. The front matter is the title slide, and any other
    * line outside the steps stands for the selected one.
    */
-  private findStepAtLine(line: number): number {
-    const { text, draft } = this.state.getState()
+  private findStepAtLine(text: string, line: number): number {
+    const { draft } = this.state.getState()
     const parsed = parseLessonFile(text)
     const shownIndex = draft?.index ?? 0
     if (!parsed.ok) return shownIndex

@@ -62,7 +62,7 @@ function simulate(step: LessonStep): readonly LessonProblem[] {
 export const describeReview = (step: LessonStep): string =>
   hasWrittenAnswer(step)
     ? joinSentences(t('This slide’s run or moment has changed.'), CHECK_ANSWER_ADVICE)
-    : t(/* id: stepNeedsReview */ 'The run has changed before this slide. Check that its text still fits.')
+    : t(/* id: stepNeedsReview */ 'This slide’s run or moment has changed. Check that its text still fits.')
 
 /** Says that a "Be the server" question has changed its step's moment. */
 export const MOVED_TO_DECISION_MESSAGE = t(

@@ -1,4 +1,4 @@
-import { fireEvent, render, screen } from '@testing-library/react'
+import { cleanup, fireEvent, render, screen } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { EditorSession } from '../state/editor-session.ts'
@@ -14,6 +14,26 @@ function FirstQuestion() {
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }))
 afterEach(finishPendingWork)
+afterEach(cleanup)
+
+test.for([
+  ['choice', '\n### Who?\n\n- [x] S1\n- [ ] S2'],
+  ['servers', '> answer: [S1]\n\n### Who?'],
+])('a decision that moves the answer of a %s question marks it, until that is reversed', ([kind, step]) => {
+  const session = new EditorSession({
+    text: `---\ntitle: A\n---\n\n${SCENE}\n\n## a\n> at: 10 ms\n${step}\n`,
+  })
+  render(
+    <EditorContext value={session}>
+      <FirstQuestion />
+    </EditorContext>,
+  )
+  const marks = ['decide', kind].map((value) => {
+    fireEvent.change(screen.getByRole('combobox', { name: 'Question' }), { target: { value } })
+    return session.state.getState().text.includes('> review: true')
+  })
+  expect(marks).toEqual([true, false])
+})
 
 test('choosing another decision keeps what the author wrote', () => {
   const session = new EditorSession({ text: `---\ntitle: A\n---\n\n${SCENE}\n\n## a\n> at: 10 ms\n` }, 1)

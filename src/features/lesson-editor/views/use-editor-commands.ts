@@ -89,7 +89,10 @@ export function useEditorCommands(cursorLine: RefObject<number | undefined>): vo
       {
         id: 'editor.saveFile',
         keys: ['Control+s'],
-        run: () => void downloadLesson(session.state.getState().text),
+        run: () => {
+          session.read()
+          void downloadLesson(session.state.getState().text)
+        },
       },
       { id: 'editor.assign', run: ifValid(() => assign(session)) },
       { id: 'dialog.shareLesson', run: () => share(session) },
