@@ -5,7 +5,7 @@ import { listGradedQuestions } from '#services/lessons/grading.ts'
 import { resolveAssignment } from './assignment.ts'
 import { buildClassReport } from './class-report.ts'
 import { type GradedFile, gradeSubmission } from './grading.ts'
-import { formatGradesAsCsv } from './report-text.ts'
+import { describeIrregularities, formatGradesAsCsv } from './report-text.ts'
 import { listQuestionIds, type Submission } from './result-file.ts'
 import { buildPerfectSubmission } from './testing/submissions.ts'
 
@@ -115,6 +115,17 @@ test('a file that is not graded has empty cells, and the reason under Notes', ()
 test('equal answers under two IDs are no duplicates', () => {
   const { students } = buildClassReport([fileOf('Wei Zhang', 'w1', RIGHT), fileOf('Wei Zhang', 'w2', RIGHT)])
   expect(students).toHaveLength(2)
+})
+
+test.each([
+  ['at once', RIGHT],
+  ['after more work', ada.answers],
+])('a corrected ID that is handed in %s gives two rows, and each names the other', (_, answers) => {
+  const { students } = buildClassReport([fileOf('Ada', '0123', RIGHT), fileOf('ADA', '0132', answers)])
+  expect(students.map((row) => [row.student.id, describeIrregularities(row)]).sort()).toEqual([
+    ['0123', sourceText('nameUnderTwoIds', { ids: '0132' })],
+    ['0132', sourceText('nameUnderTwoIds', { ids: '0123' })],
+  ])
 })
 
 test('one ID under two names gives two rows, and each names the other', () => {

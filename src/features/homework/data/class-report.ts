@@ -1,10 +1,16 @@
 import { activeCatalog } from '#core/i18n/translate.ts'
 import type { Assignment } from './assignment.ts'
 import { type GradedFile, type ItemGrade, type RejectedFile, regradeByLink } from './grading.ts'
-import { type DuplicateFile, type FileGroup, groupFiles, isUnchecked } from './group-files.ts'
+import {
+  type DuplicateFile,
+  type FileGroup,
+  groupFiles,
+  hasDisagreement,
+  isUnchecked,
+} from './group-files.ts'
 import { type MergedSubmission, mergeSubmissions } from './merge.ts'
 import { createSimilarNameFinder } from './similar-names.ts'
-import { normalizeStudentId, normalizeStudentName, type Student } from './student.ts'
+import { normalizeStudentId, normalizeStudentName } from './student.ts'
 
 /** One student's result, from all of their files. A student who worked on several computers may hand in several. */
 export interface StudentResult extends MergedSubmission, FileGroup, Lookalikes {
@@ -20,6 +26,8 @@ export interface StudentResult extends MergedSubmission, FileGroup, Lookalikes {
 interface Lookalikes {
   /** The other names that have this student's ID. */
   readonly namesWithSameId: readonly string[]
+  /** The other IDs of this name whose answers agree with this student's, as they do after *Correct my ID*. */
+  readonly idsWithSameName: readonly string[]
   /** Whether another row has the same name, and one of the two has no ID. */
   readonly hasNamesake: boolean
   /** The similar names of rows that no ID tells apart from this one. */
@@ -63,14 +71,14 @@ export function buildClassReport(
     files.filter((file) => 'grade' in file),
     isOneStudent,
   )
-  const findLookalikes = createLookalikeFinder(groups.map(({ student }) => student))
+  const findLookalikes = createLookalikeFinder(groups)
   // Names are sorted by the rules of the page's language, such as by pinyin in Chinese.
   const { compare } = new Intl.Collator(activeCatalog().locale)
   const students = groups
     .map((group) => ({
       ...group,
       ...(link === undefined ? mergeByOwnLink(group.files) : mergeByLink(link, group.files)),
-      ...findLookalikes(group.student),
+      ...findLookalikes(group),
       isLinkChosen: link !== undefined,
       hasUncheckedCode: group.files.some(isUnchecked),
     }))
@@ -105,23 +113,29 @@ function mergeByLink(link: Assignment, [first, ...others]: FileGroup['files']): 
 const compareResults = ({ grade: a }: MergedSubmission, { grade: b }: MergedSubmission): number =>
   a.score * b.total - b.score * a.total || a.total - b.total
 
-function createLookalikeFinder(students: readonly Student[]): (student: Student) => Lookalikes {
-  const findSimilarNames = createSimilarNameFinder(students.map(({ name }) => name))
-  const rows = students.map((student) => ({
+function createLookalikeFinder(groups: readonly FileGroup[]): (group: FileGroup) => Lookalikes {
+  const findSimilarNames = createSimilarNameFinder(groups.map(({ student }) => student.name))
+  const rows = groups.map(({ student, files }) => ({
     student,
+    files,
     name: normalizeStudentName(student.name),
     id: student.id && normalizeStudentId(student.id),
   }))
-  return (student) => {
+  return ({ student, files }) => {
     const name = normalizeStudentName(student.name)
     const id = student.id && normalizeStudentId(student.id)
     const others = rows.filter((row) => row.student !== student)
     const listNames = (matches: typeof rows) => [...new Set(matches.map((row) => row.student.name))]
     const withoutTwoIds = others.filter((row) => id === null || row.id === null)
+    const agrees = (row: (typeof rows)[number]) =>
+      row.files.some((other) => files.some((file) => !hasDisagreement([file, other])))
     // Comparing names is slow, and most classes have no row to compare with.
     const similar = withoutTwoIds.length === 0 ? [] : findSimilarNames(student.name)
     return {
       namesWithSameId: listNames(others.filter((row) => id !== null && row.id === id)),
+      idsWithSameName: others
+        .filter((row) => id !== null && row.name === name && agrees(row))
+        .flatMap((row) => row.student.id ?? []),
       hasNamesake: withoutTwoIds.some((row) => row.name === name),
       similarNames: listNames(
         withoutTwoIds.filter((row) => row.name !== name && similar.includes(row.student.name)),

@@ -73,7 +73,7 @@ const hasId = ({ submission }: GradedFile): boolean => submission.student.id !==
 const getKey = ({ submission }: GradedFile): string => getStudentKey(submission.student)
 
 /** Whether two of the files answer one question differently. One browser never does, since its first answer stays. */
-function hasDisagreement(files: readonly GradedFile[]): boolean {
+export function hasDisagreement(files: readonly GradedFile[]): boolean {
   const firstAnswers = new Map<string, readonly number[]>()
   for (const { submission } of files)
     for (const [id, answer] of Object.entries(submission.answers)) {

@@ -76,12 +76,24 @@ function describeRules({ files, link, isLinkChosen }: StudentResult): string[] {
 }
 
 /** Points out the other rows that may be from the same person. */
-function describeLookalikes({ namesWithSameId, hasNamesake, similarNames }: StudentResult): string[] {
+function describeLookalikes({
+  namesWithSameId,
+  idsWithSameName,
+  hasNamesake,
+  similarNames,
+}: StudentResult): string[] {
   return [
     namesWithSameId.length > 0 &&
       t(/* id: idUnderTwoNames */ 'This ID also appears under {names}. Each name is graded separately.', {
         names: formatList(namesWithSameId),
       }),
+    idsWithSameName.length > 0 &&
+      t(
+        /* id: nameUnderTwoIds */ 'This name also appears with {ids}. The student may have corrected their ID.',
+        {
+          ids: formatList(idsWithSameName),
+        },
+      ),
     hasNamesake &&
       t(
         /* id: namesakeWithoutId */ 'Another row has the same name. Without an ID, it may or may not be the same student.',
