@@ -112,6 +112,20 @@ test('a file that is not graded has empty cells, and the reason under Notes', ()
   expect(formatGradesAsCsv(report)).toContain(`\nAda,a1,,,1,,0,0,"${reason}",a.json`)
 })
 
+test('a revealed answer is neither wrong nor unanswered, in a lesson or in practice', () => {
+  const answerBoth = (id: string, answer: number[]) =>
+    fileOf(id, id, { [LESSON_QUESTION]: answer, [PRACTICE_QUESTION]: answer })
+  // Of one student's files, the wrong answer counts.
+  const files = [answerBoth('a', []), answerBoth('b', []), answerBoth('c', [99]), fileOf('d', 'd', {})]
+  const { missed } = buildClassReport([
+    ...files,
+    fileOf('c', 'c', { ...ada.answers, [PRACTICE_QUESTION]: [] }),
+  ])
+  const find = (id: string) => missed.find((question) => question.id === id)
+  expect(find(LESSON_QUESTION)).toMatchObject({ missed: 4, wrong: 1, revealed: 2, unanswered: 1, asked: 4 })
+  expect(find('vote')).toMatchObject({ revealed: 2, unanswered: 34, asked: 48 })
+})
+
 test('equal answers under two IDs are no duplicates', () => {
   const { students } = buildClassReport([fileOf('Wei Zhang', 'w1', RIGHT), fileOf('Wei Zhang', 'w2', RIGHT)])
   expect(students).toHaveLength(2)

@@ -42,12 +42,14 @@ export interface GradingChoices {
   readonly isOneStudent?: ReadonlyMap<string, boolean> | undefined
 }
 
-/** How often a question was answered wrongly or left unanswered, out of the `asked` times that it was posed. */
+/** How often a question was answered wrongly, revealed or left unanswered, out of the `asked` times that it was posed. */
 interface MissedQuestion {
   readonly id: string
   readonly text: string
   readonly item: Pick<ItemGrade, 'kind' | 'title'>
+  readonly missed: number
   readonly wrong: number
+  readonly revealed: number
   readonly unanswered: number
   readonly asked: number
 }
@@ -150,20 +152,23 @@ function createLookalikeFinder(groups: readonly FileGroup[]): (group: FileGroup)
  */
 function listMissedQuestions(students: readonly StudentResult[]): MissedQuestion[] {
   const questions = new Map<string, MissedQuestion>()
-  const items = students.flatMap(({ grade }) => grade.items).filter(({ kind }) => kind !== 'program')
-  for (const item of items)
-    for (const { id, text, isAnswered, isCorrect } of item.marks) {
-      const { wrong = 0, unanswered = 0, asked = 0 } = questions.get(id) ?? {}
-      questions.set(id, {
-        id,
-        text,
-        item,
-        wrong: wrong + Number(isAnswered && !isCorrect),
-        unanswered: unanswered + Number(!isAnswered),
-        asked: asked + 1,
-      })
-    }
-  const missRate = ({ wrong, unanswered, asked }: MissedQuestion) => (wrong + unanswered) / asked
+  for (const { grade, submission } of students)
+    for (const item of grade.items.filter(({ kind }) => kind !== 'program'))
+      for (const { id, answerId, text, isAnswered, isCorrect } of item.marks) {
+        const { missed = 0, wrong = 0, revealed = 0, unanswered = 0, asked = 0 } = questions.get(id) ?? {}
+        const isRevealed = !isCorrect && submission.answers[answerId]?.length === 0
+        questions.set(id, {
+          id,
+          text,
+          item,
+          missed: missed + Number(!isCorrect),
+          wrong: wrong + Number(isAnswered && !isCorrect && !isRevealed),
+          revealed: revealed + Number(isRevealed),
+          unanswered: unanswered + Number(!isAnswered && !isRevealed),
+          asked: asked + 1,
+        })
+      }
+  const missRate = ({ missed, asked }: MissedQuestion) => missed / asked
   const wrongRate = ({ wrong, asked }: MissedQuestion) => wrong / asked
   return [...questions.values()]
     .filter((question) => missRate(question) > 0)

@@ -34,12 +34,12 @@ export function mergeSubmissions(first: GradedSubmission, ...others: GradedSubmi
 
   /** Adds the answer that counts for a question to `answers`. Returns its mark, or `undefined` if there is none. */
   function mergeAnswers({ answerId }: Mark, versions: readonly MarkedSubmission[]): Mark | undefined {
-    // Asking to see the solution is an attempt too. It is stored as an empty answer, which a lesson marks unanswered.
+    // Asking to see the solution is an attempt too. It is stored as an empty answer.
     const attempts = versions.filter(({ submission }) => submission.answers[answerId] !== undefined)
     const missed = attempts.filter(({ mark }) => !mark.isCorrect)
     const hasCorrectAttempt = missed.length < attempts.length
     if (missed.length > 0 && hasCorrectAttempt) conflicts++
-    const wrongAttempt = missed.find(({ mark }) => mark.isAnswered)
+    const wrongAttempt = missed.find(({ submission }) => submission.answers[answerId]?.length !== 0)
     // In order of precedence: a wrong answer, a revealed solution, and a correct answer.
     const counted = wrongAttempt ?? missed[0] ?? attempts[0]
     const answer = counted?.submission.answers[answerId]

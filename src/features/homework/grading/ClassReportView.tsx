@@ -100,21 +100,23 @@ export const ClassReportView = memo(function ClassReportView({ report, nameLink,
             t('Question'),
             tInContext('questions', 'Missed'),
             t('Wrong'),
+            t('Answer revealed'),
             tInContext('questions', 'Unanswered'),
           ]}
         >
           {report.missed
             .slice(0, MAX_MISSED_QUESTIONS)
-            .map(({ id, text, item, wrong, unanswered, asked }) => (
+            .map(({ id, text, item, missed, wrong, revealed, unanswered, asked }) => (
               <tr key={id}>
                 <th scope="row">
                   {text}{' '}
                   <small>{item.kind === 'practice' ? t('All exercises on this topic') : item.title}</small>
                 </th>
                 <td className="homework-number">
-                  {t('{count} of {total}', { count: wrong + unanswered, total: asked })}
+                  {t('{count} of {total}', { count: missed, total: asked })}
                 </td>
                 <td className="homework-number">{wrong}</td>
+                <td className="homework-number">{revealed}</td>
                 <td className="homework-number">{unanswered}</td>
               </tr>
             ))}
