@@ -6,16 +6,20 @@ import { countPoints } from '../data/result-file.ts'
 import { listSavedAssignments, saveAssignment } from './saved-assignments.ts'
 
 /** Lists an assignment's link on the Teach page. Returns false if the browser cannot store it. */
-export const rememberLink = (link: string, assignment: Assignment): boolean =>
-  saveAssignment({
+export function rememberLink(link: string, assignment: Assignment): boolean {
+  // Copying a link again leaves its date and its number alone.
+  const { savedAt = Date.now(), number = null } =
+    listSavedAssignments().find((saved) => saved.link === link) ?? {}
+  return saveAssignment({
     id: assignment.id,
     title: assignment.title,
     link,
-    // Links are numbered by this time, so copying one again leaves it alone.
-    savedAt: listSavedAssignments().find((saved) => saved.link === link)?.savedAt ?? Date.now(),
+    savedAt,
+    number,
     itemCount: countItems(assignment),
     points: countPoints(assignment),
   })
+}
 
 /** A link that is listed on the Teach page, decoded. */
 export interface SavedLink {

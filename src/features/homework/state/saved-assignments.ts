@@ -14,7 +14,7 @@ export interface SavedAssignment {
   readonly link: string
   /** When it was first handed out, in milliseconds since the epoch. */
   readonly savedAt: number
-  /** Its place among the links that have its title, from 1 for the oldest. `null` if it is the only one. */
+  /** Tells it from the links that have its title, from 1 for the oldest. `null` if there has been no other. */
   readonly number: number | null
   /** Its number and size in the active language, such as "Link 2 · 3 items · 12 points". */
   readonly summary: string
@@ -23,19 +23,31 @@ export interface SavedAssignment {
 }
 
 /** Lists the links that this browser remembers, newest first. Damaged entries are left out. */
-export const listSavedAssignments = (): SavedAssignment[] =>
-  assignmentLinks
+export function listSavedAssignments(): SavedAssignment[] {
+  const links = assignmentLinks
     .listIds()
     .flatMap((key) => readAssignment(key) ?? [])
-    .sort((a, b) => b.savedAt - a.savedAt)
+    .sort((a, b) => b.savedAt - a.savedAt || (b.number ?? 0) - (a.number ?? 0))
     // A link can be under several keys, such as an earlier version's or one that a backup has added.
     .filter(({ link }, i, all) => all.findIndex((other) => other.link === link) === i)
-    .map((saved, _, all) => {
-      const namesakes = all.filter(({ title }) => title === saved.title)
-      if (namesakes.length === 1) return saved
-      const number = namesakes.length - namesakes.indexOf(saved)
-      return { ...saved, number, summary: `${formatLinkName(number)} · ${saved.summary}` }
-    })
+  return links.map((saved) => {
+    const namesakes = links.filter(({ title }) => title === saved.title).reverse()
+    const number = namesakes.length === 1 ? saved.number : numberLinks(namesakes)[namesakes.indexOf(saved)]
+    return number ? { ...saved, number, summary: `${formatLinkName(number)} · ${saved.summary}` } : saved
+  })
+}
+
+/** Numbers the links of one title, oldest first. Each keeps its stored number if it can, or else gets the next free one. */
+function numberLinks(links: readonly SavedAssignment[]): number[] {
+  const stored = links.map(({ number }) => number)
+  const numbers: number[] = []
+  for (const own of stored) {
+    let next = (numbers.at(-1) ?? 0) + 1
+    while (stored.includes(next) || numbers.includes(next)) next++
+    numbers.push(own === null || numbers.includes(own) ? next : own)
+  }
+  return numbers
+}
 
 /** Returns what every page calls the link with a `number`. */
 export const formatLinkName = (number: number): string => t('Link {number}', { number })
@@ -46,16 +58,21 @@ export function saveAssignment({
   title,
   link,
   savedAt,
+  number,
   itemCount,
   points,
-}: Omit<SavedAssignment, 'number' | 'summary'>): boolean {
-  return assignmentLinks.set({ title, link, savedAt, itemCount, points }, `${id}.${hashForKey(link)}`)
+}: Omit<SavedAssignment, 'summary'>): boolean {
+  const stored = { title, link, savedAt, number: number ?? undefined, itemCount, points }
+  return assignmentLinks.set(stored, `${id}.${hashForKey(link)}`)
 }
 
 /** Forgets a link, which keeps working. To undo this, pass it to `saveAssignment`. */
-export function removeSavedAssignment({ link }: SavedAssignment): void {
+export function removeSavedAssignment({ title, link }: SavedAssignment): void {
+  const others = listSavedAssignments().filter((other) => other.title === title && other.link !== link)
   for (const key of assignmentLinks.listIds())
     if (readAssignment(key)?.link === link) assignmentLinks.remove(key)
+  // Store the others' numbers, which no longer follow from their order.
+  for (const other of others) saveAssignment(other)
 }
 
 function readAssignment(key: string): SavedAssignment | null {
@@ -68,5 +85,6 @@ function readAssignment(key: string): SavedAssignment | null {
     { itemCount, points },
   )
   const [id = ''] = key.split('.')
-  return { id, title, link, savedAt, number: null, summary, itemCount, points }
+  const number = Number.isSafeInteger(stored['number']) ? Number(stored['number']) : null
+  return { id, title, link, savedAt, number, summary, itemCount, points }
 }
