@@ -142,7 +142,7 @@ export interface GradedFile extends GradedSubmission, ParsedResult {
 /** A file that could not be graded. */
 export interface RejectedFile {
   readonly fileName: string
-  readonly problem: ResultFileProblem | 'tooLarge' | 'unreadable' | 'encoding'
+  readonly problem: ResultFileProblem | 'tooLarge' | 'unreadable' | 'encoding' | 'archive'
   /** What was found and where, if the file is not valid text or JSON. */
   readonly finding?: string
   /** With `otherAssignment`, the ID of the assignment that the file is for. */
@@ -174,6 +174,9 @@ export async function gradeFile(
   }
 }
 
+/** Whether a file is named like an archive, in which course sites hand out a class's files. It may be too large to read. */
+export const isArchive = ({ name }: Pick<File, 'name'>): boolean => /\.(zip|7z|rar|tar|t?gz)$/i.test(name)
+
 /**
  * Like `gradeFile`, but trusts the file about which stages its code passes. Use it only for a student's own progress.
  */
@@ -183,8 +186,9 @@ export async function readResultFile(
   otherLinks: readonly Assignment[] = [],
 ): Promise<GradedFile | RejectedFile> {
   const fileName = file.name
-  if (file.size > MAX_RESULT_FILE_BYTES) return { fileName, problem: 'tooLarge' }
-  const read = await readFileText(file)
+  const read = file.size > MAX_RESULT_FILE_BYTES ? null : await readFileText(file)
+  if (!read?.ok && isArchive(file)) return { fileName, problem: 'archive' }
+  if (read === null) return { fileName, problem: 'tooLarge' }
   if (!read.ok)
     return { fileName, problem: read.cause, ...(read.cause === 'encoding' && { finding: read.sentence }) }
   const { text } = read

@@ -14,6 +14,8 @@ import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
 import { formatSavedAt } from '#ui/components/saved-at.ts'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { decodeAssignmentLink } from '../data/assignment.ts'
+import { isArchive } from '../data/grading.ts'
+import { RESULT_FILE_PROBLEM_TEXT } from '../data/report-text.ts'
 import { rememberLink } from '../state/remember-link.ts'
 import { isResultFile, openResultFiles } from '../state/result-files.ts'
 import { listSavedAssignments } from '../state/saved-assignments.ts'
@@ -89,7 +91,7 @@ export function AssignmentChooser() {
 /** Opens result files, or an assignment's web page. */
 async function openFiles(file: File, ...others: File[]): Promise<void> {
   const read = await readFileText(file)
-  if (!read.ok) showToast(read.sentence, 'bad')
+  if (!read.ok) showToast(isArchive(file) ? RESULT_FILE_PROBLEM_TEXT.archive : read.sentence, 'bad')
   else if (isResultFile(read.text)) openResultFiles([file, ...others], read.text)
   else await gradeWebPage(file)
 }

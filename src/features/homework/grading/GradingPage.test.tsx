@@ -90,6 +90,12 @@ test('without the version that a file is for, the page says how to get it', asyn
   expect(screen.getByText('Open another assignment').getAttribute('href')).toBe(GRADING_URL_FRAGMENT)
 })
 
+test.for([10, 3_000_000])('a ZIP file of %i bytes has to be extracted', async (size) => {
+  gradeCorrected(new File(['PK\x03\x04', new Uint8Array(size).fill(0xff)], 'Submissions.ZIP'))
+  const row = (await screen.findByText('Submissions.ZIP')).closest('tr')
+  expect(row?.querySelector('td')?.textContent).toMatch(/^This is an archive.* Extract the result files/)
+})
+
 const readScore = (name: string) => screen.getByText(name).closest('tr')?.querySelector('td')?.textContent
 
 test('a second link does not rescore the files of the first, unless the teacher chooses that', async () => {
