@@ -161,14 +161,16 @@ test('a link is kept even if the teacher has to copy it by hand', async () => {
 
 const typeTitle = (value: string) => fireEvent.change(screen.getByLabelText('Title'), { target: { value } })
 
-test.for(['New assignment', 'Clear'])('what counts in a lesson outlasts %s', async (action) => {
+test.for(['New assignment', 'Clear'])('what counts in a lesson outlasts %s, and is shown', async (action) => {
   const id = addLesson(QUIZ)
   await assign(QUIZ, id)
+  expect(screen.getByLabelText(/How many\?/).closest('details')?.open).toBe(false)
   await userEvent.click(screen.getByLabelText(/How many\?/))
   await (action === 'Clear' ? userEvent.click(screen.getByText('Clear')) : openEditor('new'))
   typeTitle('Another')
   await assign(QUIZ, id)
   expect(status()).toBe('Total points: 1')
+  expect(screen.getByText('1 question is left out').closest('details')?.open).toBe(true)
 })
 
 test('a draft stays on offer if other points count in it than in its link', async () => {

@@ -3,7 +3,7 @@ import { findIncompleteQuestion } from '#content/lessons/incomplete-questions.ts
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { t } from '#core/i18n/translate.ts'
 import { WEB_PAGE_LIMITS } from '#core/scenario/encoding/fragment-size.ts'
-import { listAssignablePoints, listLessonPoints } from '#services/lessons/grading.ts'
+import { listAssignablePoints, listGradedQuestions, listLessonPoints } from '#services/lessons/grading.ts'
 import { peekLessonTitle, savedLessonStore } from '#services/lessons/saved-lessons.ts'
 import { assignmentUrlFragment, lessonEditorUrlFragment } from '#services/routing/routes.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
@@ -204,7 +204,10 @@ function findIncompleteLesson({ lessons }: Assignment) {
   return null
 }
 
-/** A lesson's title and total points. It expands to a checkbox for each question, and one for finishing the lesson. */
+/**
+ * A lesson's title and total points. It expands to a checkbox for each question, and one for finishing the lesson. A
+ * lesson can bring its choices from an earlier draft, so it starts expanded unless they are the default.
+ */
 function LessonPoints({
   lesson,
   onChange,
@@ -216,15 +219,25 @@ function LessonPoints({
   const options = listAssignablePoints(lesson)
   const pointCount = listLessonPoints(lesson).length
   const { title, notice, countedIds } = lesson
+  const questions = listGradedQuestions(lesson)
+  const omittedCount = questions.filter(({ id }) => !countedIds.includes(id)).length
+  const [startsOpen] = useState(omittedCount > 0 || pointCount !== Math.max(questions.length, 1))
   const toggle = (toggledId: string) => {
     const willCount = (id: string) => (id === toggledId ? !countedIds.includes(id) : countedIds.includes(id))
     onChange(options.map(({ id }) => id).filter(willCount))
   }
   return (
-    <details className="homework-points">
+    <details className="homework-points" open={startsOpen}>
       <summary>
         <span>
           {title} {notice && <small>{notice}</small>}
+          {omittedCount > 0 && (
+            <small>
+              {t('{count, plural, one {# question is} other {# questions are}} left out', {
+                count: omittedCount,
+              })}
+            </small>
+          )}
         </span>
         <small>{t('{points, plural, one {# point} other {# points}}', { points: pointCount })}</small>
       </summary>
