@@ -170,7 +170,8 @@ test.for(['New assignment', 'Clear'])('what counts in a lesson outlasts %s, and 
   typeTitle('Another')
   await assign(QUIZ, id)
   expect(status()).toBe('Total points: 1')
-  expect(screen.getByText('1 question is left out').closest('details')?.open).toBe(true)
+  expect(screen.getByText('1 question is left out')).toBeTruthy()
+  expect(screen.getByLabelText(/How many\?/).closest('details')?.open).toBe(true)
 })
 
 test('a draft stays on offer if other points count in it than in its link', async () => {

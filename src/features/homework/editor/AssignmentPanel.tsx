@@ -53,6 +53,7 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   useLinkReach()
   const { lessons } = assignment
   const totalPoints = countPoints(assignment)
+  const omittedCount = lessons.flatMap(listOmittedQuestions).length
   const isTooLongForLink = encoded?.exceeds === 'link'
   // A `problem` rules out both the link and the web page. Without one, a link may still be too long or lack images.
   const draftProblem = describeProblem(draft, assignment, encoded)
@@ -74,7 +75,16 @@ export function AssignmentPanel({ draft, takesFocus, onChange, onClear }: Props)
   return (
     <section className="card homework-panel" aria-label={t('Share the assignment')}>
       <div className="homework-row">
-        <p role="status">{problem ?? t('Total points: {points}', { points: totalPoints })}</p>
+        <div className="homework-total">
+          <p role="status">{problem ?? t('Total points: {points}', { points: totalPoints })}</p>
+          {omittedCount > 0 && (
+            <small>
+              {t('{count, plural, one {# question is} other {# questions are}} left out', {
+                count: omittedCount,
+              })}
+            </small>
+          )}
+        </div>
         {/* `singleClick` ignores the second click of a double-click. */}
         <Button variant="quiet" singleClick onClick={onClear}>
           {t('Clear')}
@@ -204,6 +214,9 @@ function findIncompleteLesson({ lessons }: Assignment) {
   return null
 }
 
+const listOmittedQuestions = (lesson: AssignedLesson) =>
+  listGradedQuestions(lesson).filter(({ id }) => !lesson.countedIds.includes(id))
+
 /**
  * A lesson's title and total points. It expands to a checkbox for each question, and one for finishing the lesson. A
  * lesson can bring its choices from an earlier draft, so it starts expanded unless they are the default.
@@ -219,9 +232,8 @@ function LessonPoints({
   const options = listAssignablePoints(lesson)
   const pointCount = listLessonPoints(lesson).length
   const { title, notice, countedIds } = lesson
-  const questions = listGradedQuestions(lesson)
-  const omittedCount = questions.filter(({ id }) => !countedIds.includes(id)).length
-  const [startsOpen] = useState(omittedCount > 0 || pointCount !== Math.max(questions.length, 1))
+  const defaultPointCount = Math.max(listGradedQuestions(lesson).length, 1)
+  const [startsOpen] = useState(listOmittedQuestions(lesson).length > 0 || pointCount !== defaultPointCount)
   const toggle = (toggledId: string) => {
     const willCount = (id: string) => (id === toggledId ? !countedIds.includes(id) : countedIds.includes(id))
     onChange(options.map(({ id }) => id).filter(willCount))
@@ -231,13 +243,6 @@ function LessonPoints({
       <summary>
         <span>
           {title} {notice && <small>{notice}</small>}
-          {omittedCount > 0 && (
-            <small>
-              {t('{count, plural, one {# question is} other {# questions are}} left out', {
-                count: omittedCount,
-              })}
-            </small>
-          )}
         </span>
         <small>{t('{points, plural, one {# point} other {# points}}', { points: pointCount })}</small>
       </summary>
