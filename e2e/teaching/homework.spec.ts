@@ -219,7 +219,8 @@ test('a student earns the points that the teacher chose in a lesson of every kin
   }, OWN_LESSON)
   await openApp(page, '#/homework')
   const panel = page.getByRole('region', { name: 'Share the assignment' })
-  await panel.getByText('Elections').click()
+  // A draft of this age does not count a question whose answer is simulated, so the lesson starts expanded.
+  await expect(panel.getByText('1 question is left out')).toBeVisible()
   await panel.getByRole('checkbox', { name: /How many/ }).uncheck()
   await panel.getByRole('checkbox', { name: /Who can win/ }).check()
   await panel.getByRole('checkbox', { name: /Finish the lesson/ }).check()
