@@ -377,7 +377,7 @@ test('the toast about saved work leaves a phone’s header free, and the work is
 
 test('a run that is improvised on a slide is under Scenarios afterward', async ({ page }) => {
   await presentLesson(page, 'two-leaders', 2)
-  await crashServers(page, 3)
+  await click(page.getByRole('button', { name: 'Crash the leader' }))
   await click(returnButton(page))
   await openApp(page)
   expect(await readSavedNames(page)).toEqual([expect.stringMatching(/^Two leaders.* · ./)])

@@ -41,7 +41,7 @@ import { StepButton } from '#ui/controls/playback/StepButton.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/lesson/present-mode/hooks.ts'
 import { PresentationBlackout } from '#ui/lesson/present-mode/PresentationBlackout.tsx'
 import { usePointerTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
-import { MarkupText } from '#ui/lesson/text/MarkupText.tsx'
+import { MarkupLine, MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
 import { ComparisonPane } from './ComparisonPane.tsx'
@@ -227,7 +227,7 @@ function QuestionHeading({ question: { text, reply, until } }: { question: WhatI
   return (
     <header className="what-if-question" aria-live="polite">
       <h1>
-        <MarkupText text={title} />
+        <MarkupLine text={title} />
       </h1>
       <p>
         <MarkupText text={body} />

@@ -301,3 +301,12 @@ test('each document that a restore could not add is offered in turn', async () =
   expect([location.hash, browser.getToast()?.action?.label]).toEqual(['#/board/1.2', 'Open its experiment'])
   history.replaceState(null, '', '/')
 })
+
+test('a picture is refused as one', async () => {
+  const browser = await openBrowser('empty')
+  const { restoreBackup } = await import('./backup.ts')
+  expect(await restoreBackup(new File([new Uint8Array([0xff, 0xd8, 0xff, 0xe0, 0, 16])], 'a.jpg'))).toBe(
+    false,
+  )
+  expect(browser.getToast()?.text).toBe('This file is an image, not a text file.')
+})
