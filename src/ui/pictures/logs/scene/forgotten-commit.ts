@@ -15,7 +15,7 @@ import { sumFocus } from './transfers.ts'
 /** The last committed entry, while no running server knows that it is committed. */
 export interface ForgottenCommit {
   readonly index: number
-  /** The entry, or `undefined` if the logs leave any doubt about which one it is. */
+  /** The entry, or `undefined` if the frame does not show which one it is. */
   readonly entry: LogEntry | undefined
   readonly shapes: readonly Shape[]
 }
@@ -37,13 +37,17 @@ export function buildForgottenCommit(layout: LogsLayout): ForgottenCommit | null
   const isLessonAboutSomethingElse = servers.every(({ id }) => timing.isLeftOut({ server: id, index }))
   if (isLessonAboutSomethingElse || !isForgotten(frame, index)) return null
 
-  const entry = findUndisputedEntry(frame, index)
+  const copies = servers.flatMap(({ entries }) => entries.filter((entry) => entry.index === index))
+  const entry = findCommittedCopy(frame, copies, index)
   // The note fades out as the picture turns to a snapshot's transfer.
   const opacity = 1 - sumFocus(layout.transfers)
   const anchor = { x: columnX(columns, index), y: tallyY, align: 'left' } as const
   // The note uses the first of these names with which it fits.
   const entryNames = [nameEntry(layout, index, entry?.command), nameByIndex(index)]
+  // An index names no entry in a column that holds several.
+  const isDisputed = copies.some(({ term }) => term !== copies[0]?.term)
   const note = entryNames
+    .filter((name) => !isDisputed || name !== nameByIndex(index))
     .map((name) => t('{entry} is committed, but no running server knows it', { entry: name }))
     .map((text) => textShape(text, anchor, { fontSize, style: 'note', opacity }))
     .find(({ box }) => box.width <= options.width - 2 * EDGE_MARGIN_PX)
@@ -60,10 +64,12 @@ function isForgotten({ servers }: Frame, index: number): boolean {
   return !isRemembered && servers.some(({ lastIndex }) => lastIndex >= index)
 }
 
-/** Returns the entry at an index if a majority of the logs have it and none has a different one. */
-function findUndisputedEntry({ servers }: Frame, index: number): LogEntry | undefined {
-  const copies = servers.flatMap(({ entries }) => entries.filter((entry) => entry.index === index))
-  const [first] = copies
-  const isOnMajority = 2 * copies.length > servers.length
-  return isOnMajority && copies.every(({ term }) => term === first?.term) ? first : undefined
+/** Returns the one of some entries that is committed at an index, even if no running server knows that. */
+export function findCommittedCopy(
+  { highestCommitIndex, committedTerms }: Frame,
+  entries: readonly LogEntry[],
+  index: number,
+): LogEntry | undefined {
+  const term = committedTerms?.findLast((first) => first.index <= index)?.term
+  return entries.find((entry) => entry.index === index && index <= highestCommitIndex && entry.term === term)
 }

@@ -6,11 +6,11 @@ import { sum } from 'd3-array'
 import { clamp } from '#core/base/clamp.ts'
 import { displayIndex } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Frame, PeerViewModel, ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { Point } from '../../common/geometry.ts'
 import { boxAround, centerOf, lerp, rightOf, truncateLabel } from '../../common/geometry.ts'
 import { columnOpacity, isInView } from './columns.ts'
+import { findCommittedCopy } from './forgotten-commit.ts'
 import { cellBox, type LogsLayout, rowOf } from './layout.ts'
 import { omits } from './options.ts'
 import { anchorsBeside, expectedShape, pathShape, rectShape, type Shape, textShape } from './shapes.ts'
@@ -90,12 +90,9 @@ export function buildSurvivalNote(
   // A lesson may be waiting for an answer that the note would give away, or may not have introduced commitment.
   const canMentionCommit =
     !mayLoseCommittedEntries(frame) && !options.hasOpenQuestion && !omits(options, 'commitment')
-  // No running server need know of a commit, since a leader can crash before it has told anyone.
-  const isCommitted = ({ index, term }: LogEntry) =>
-    index <= frame.highestCommitIndex &&
-    frame.committedTerms?.findLast((first) => first.index <= index)?.term === term
-  const committed = canMentionCommit ? entries.findLast(isCommitted) : undefined
-  const entry = committed && nameEntry(layout, committed.index, committed.command)
+  // The note is read as being about the entry beside it, so it names no other.
+  const committed = canMentionCommit && findCommittedCopy(frame, entries, lastIndex)
+  const entry = committed && nameEntry(layout, lastIndex, committed.command)
   const texts = [...(entry ? [t('Still on disk. {entry} is committed.', { entry })] : []), t('still on disk')]
   // The note goes after the longest log. In a column that other logs fill, it would be taken for an entry.
   const longest = Math.max(...frame.servers.map((server) => server.lastIndex))

@@ -149,6 +149,18 @@ test('the notes name an entry whose commit only the crashed leader has seen', ()
   expect(notes).toEqual(Array(2).fill('Still on disk. x←2 is committed.'))
 })
 
+test('the note beside a crashed server’s uncommitted entry does not speak of an earlier one', () => {
+  const setup = shortRun({}, ELECT_S1, [40, put()], [200, put()], [215, crash(1), crash(2)])
+  const playback = new HeadlessPlayback({ ...DEFAULT_SCENARIO, ...setup })
+  const { servers } = playback.frameAt({ kind: 'time', at: millis(260) })
+  expect(servers.map(({ lastIndex }) => lastIndex)).toEqual([2, 1, 2])
+  const moment = playback.momentAt(playback.schedule.viewingTimeOf(cursorAt(millis(260))))
+  const notes = listShapeGroups(buildLogsScene(moment, { width: 745, height: 420 }))
+    .flatMap(({ shapes }) => shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : [])))
+    .filter((text) => /on disk/.test(text))
+  expect(notes).toEqual(['still on disk', 'Still on disk. x←1 is committed.'])
+})
+
 test('a deposed leader’s tally says so once another entry is committed at its index', () => {
   const run = libraryRun('minority-leader')
   let tooLate = 0

@@ -105,19 +105,6 @@ function listLabels(
   const prefixIfOutOfView = (label: string) =>
     outOfViewName === null ? label : `${outOfViewName} · ${label}`
 
-  // A majority has the entry, but counting copies commits only entries of the current term (§5.4.2).
-  const isBlockedByEarlierTerm = status === 'held'
-  if (isBlockedByEarlierTerm)
-    return [
-      t('{entry} is not committed yet: it is not from {server}’s term, {term}', {
-        entry,
-        server,
-        term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
-      }),
-      prefixIfOutOfView(t('earlier term: not committed')),
-      prefixIfOutOfView(t('not committed')),
-    ]
-
   // A learner's own implementation of Raft (`program`) may be wrong that the entry is committed. Here the medium
   // label is only the entry's name, and there is no short label.
   if (status === 'committed' && layout.frame.program !== undefined)
@@ -136,6 +123,19 @@ function listLabels(
       t('{entry} is too late: another entry is committed there', { entry }),
       t('{entry} is too late', { entry }),
       t('{entry} is too late', { entry: shortName }),
+    ]
+
+  // A majority has the entry, but counting copies commits only entries of the current term (§5.4.2).
+  const isBlockedByEarlierTerm = status === 'held'
+  if (isBlockedByEarlierTerm)
+    return [
+      t('{entry} is not committed yet: it is not from {server}’s term, {term}', {
+        entry,
+        server,
+        term: displayTerm(servers[leader - 1]?.currentTerm ?? 0),
+      }),
+      prefixIfOutOfView(t('earlier term: not committed')),
+      prefixIfOutOfView(t('not committed')),
     ]
 
   const [tally] = tallies
