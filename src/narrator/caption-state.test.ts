@@ -71,6 +71,7 @@ test.for([
   ['a joint change without a new majority', 105, 'leadsWithoutJointMajority'],
   ['many stray entries', 65, 'strayEntries nextCommandReplaces'],
   ['a stray entry on a crashed server', 45, 'serversStopped uncommittedCommands bringBackAndSend'],
+  ['a doomed entry on a crashed server', 75, 'serversStopped doomedCommands bringBackToCatchUp'],
   ['an entry from an earlier term', 40, 'cannotCommitYet needsOwnEntry nextCommandCommits'],
   ['a commit that the new leader missed', 50, 'commitIsUnknown needsOwnEntry nextCommandRevealsCommit'],
   ['a commit without a reply', 70, 'committedWithoutReply retryWouldDuplicate'],

@@ -25,6 +25,7 @@ import { doGuaranteesHold } from '../status/cluster-status.ts'
 import { nameServers } from '../status/problem.ts'
 import { describeOlderEntries } from '../status/replication.ts'
 import { describeStalledDisks } from '../status/tolerated-faults.ts'
+import { isDoomed } from '../status/unsettled.ts'
 import type { FactSubject } from '../subject/caption-subject.ts'
 import { findUpdatedDetail, isOrdinaryProgress } from '../subject/describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../subject/group-facts.ts'
@@ -186,7 +187,11 @@ function describeStoring(
     return [headline, say('serversAreStopped', { ...nameServers([leader]), state: leader.state })]
   const peers = servers.filter((id) => !canSendMessage(frame, id, fact.leader))
   if (peers.length > 0) return [headline, say('leaderCannotHear', { leader: fact.leader, peers })]
-  return isUnapplied ? [headline, say('cannotApplyYet', values)] : [headline]
+  // A leader that was replaced keeps sending entries that will never be applied.
+  const mayBeApplied = !followers.some(({ lastIndex: index, lastTerm: term }) =>
+    isDoomed(frame, { index, term }),
+  )
+  return isUnapplied && mayBeApplied ? [headline, say('cannotApplyYet', values)] : [headline]
 }
 
 /** Says that commands are committed, and then what the leader does with them or what else follows. */

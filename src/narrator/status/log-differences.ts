@@ -3,7 +3,7 @@ import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { type Cluster, listCommands, nameEntrySet, nameServers } from './problem.ts'
-import { type EntrySet, listExtraEntries, listMissingEntries } from './unsettled.ts'
+import { type EntrySet, isDoomed, listExtraEntries, listMissingEntries } from './unsettled.ts'
 
 interface LogDifferences {
   readonly findings: Claim[]
@@ -46,7 +46,9 @@ function describeUncommitted(set: EntrySet, frame: Frame): Claim {
   const values = nameEntrySet(set, frame)
   // A command can start a sentence, but a phrase such as "entry 11" cannot.
   const areNamed = canListCommands(set) && !values.commands.some((command) => 'isUnseen' in command)
-  return stateClaim(areNamed ? 'uncommittedCommands' : 'uncommittedEntries', values)
+  if (!areNamed) return stateClaim('uncommittedEntries', values)
+  const areDoomed = set.entries.every((entry) => isDoomed(frame, entry))
+  return stateClaim(areDoomed ? 'doomedCommands' : 'uncommittedCommands', values)
 }
 
 function describeMissing(set: EntrySet, frame: Frame): Claim {

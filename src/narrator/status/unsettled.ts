@@ -95,6 +95,16 @@ function countMatchingEntries(a: ServerViewModel, b: ServerViewModel): number {
 const isKnownConflict = (term: number | undefined, otherTerm: number | undefined): boolean =>
   term !== undefined && otherTerm !== undefined && term !== otherTerm
 
+/** Whether an entry, or one before it in its log, conflicts with a committed one. Raft can then never commit it. */
+export function isDoomed(
+  { committedTerms, highestCommitIndex: last }: Frame,
+  { index, term }: { index: number; term: number },
+): boolean {
+  const committed = committedTerms?.findLast((first) => first.index <= Math.min(index, last))?.term ?? term
+  // Terms never fall within a log, so a later entry from an earlier term follows a conflict.
+  return index <= last ? term !== committed : term < committed
+}
+
 /** What the simulator knows about a command that has no reply. */
 export type CommandOutcome = 'committed' | 'lost' | 'undelivered' | 'retrying' | 'unknown'
 

@@ -125,6 +125,11 @@ export const SCRIPTED_RUNS = {
     [150, send(2, 2)],
   ),
   'a lost command': run(3, [50, isolate(1), send(1), timeOut(2)], [100, send(2, 2)], [200, HEAL]),
+  'a doomed entry on a crashed server': run(
+    3,
+    [50, isolate(1), send(1), timeOut(2)],
+    [200, crash(1), HEAL, send(2, 2)],
+  ),
   'a command to a crashed server': run(3, [50, crash(3), send(3)]),
   'the same with a bug': shortRun({ settings: { voteTwice: true } }, ELECT_S1, [50, crash(3), send(3)]),
   'a patient client': run(3, [50, set({ clientTimeout: millis(9000) }), crash(3), put(3)]),

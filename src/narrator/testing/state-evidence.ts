@@ -154,6 +154,18 @@ export class StateEvidence {
     )
   }
 
+  /** Whether a log has an entry, and differs from the committed log there or earlier. */
+  isDoomed(entry: EntryId): boolean {
+    return this.world.hosts.some(
+      ({ id }) =>
+        this.has(id, entry) &&
+        this.entries(id).some(
+          (own) =>
+            own.index <= Math.min(entry.index, this.world.highestCommitIndex) && !this.isCommitted(own),
+        ),
+    )
+  }
+
   private advance(): boolean {
     const { world } = this
     const before = world.hosts.map(({ server: { role, electionDue } }) => ({ role, electionDue }))

@@ -47,11 +47,11 @@ export const ARGUMENT_MESSAGES = {
     'Of the voters, only {servers} {count, plural, one {stores} other {store}} {contents}.',
   ),
   othersCouldElect: msg(
-    'The other {count} would be enough to elect a leader without it, so {leader} cannot promise anything yet.',
+    'The other {count} would be enough to elect a leader without it, so {leader} cannot promise anything.',
   ),
   lacksReplies: msg('{servers} store {contents}, but {leader} has heard of too few of those copies.'),
   halfIsTooFew: msg('That is {count} of {total}, and two halves need not share a server.'),
-  cannotPromise: msg('So {leader} cannot promise anything yet.'),
+  cannotPromise: msg('So {leader} cannot promise anything.'),
 
   // Two leaders
   isUnawareOfSuccessor: msg('{server} does not know that it was replaced.'),

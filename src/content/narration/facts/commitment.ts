@@ -241,7 +241,7 @@ function describeUncommittableOldEntry(fact: FactOfKind<'CommitHeld'>, server: S
   return {
     summary: mayLackMajority
       ? [
-          claim('oldEntryIsUncommitted', 'Entry {index} is not committed yet.', { index }),
+          claim('oldEntryIsUncommitted', 'Entry {index} is not committed.', { index }),
           claim('entryIsFromEarlierTerm', 'It is from an earlier term.'),
         ]
       : [

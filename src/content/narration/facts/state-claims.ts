@@ -98,6 +98,9 @@ export const STATE_MESSAGES = {
   uncommittedCommands: msg(
     '{commands} {count, plural, one {is} other {are}} on {servers}, but not committed.',
   ),
+  doomedCommands: msg(
+    '{commands} {count, plural, one {is} other {are}} on {servers}, but can never be committed.',
+  ),
   strayEntries: msg('{leader} leads, but old entries are still on {servers}.'),
   strayCommands: msg(
     '{leader} leads, but {commands} {count, plural, one {is} other {are}} still on {servers}.',

@@ -134,7 +134,14 @@ const LOG_ORACLES = {
     eachEntry(
       values,
       run,
-      (entry) => !run.isCommitted(entry) && each(values.servers, (id) => run.has(id, entry)),
+      (entry) =>
+        !run.isCommitted(entry) && !run.isDoomed(entry) && each(values.servers, (id) => run.has(id, entry)),
+    ),
+  doomedCommands: (values, run) =>
+    eachEntry(
+      values,
+      run,
+      (entry) => run.isDoomed(entry) && each(values.servers, (id) => run.has(id, entry)),
     ),
   strayEntries: ({ leader, servers }, run) =>
     isWorking(leader, run) && each(servers, (id) => hasMoreThan(id, leader, run)),
@@ -344,7 +351,9 @@ function areBeyondCommitIndex(
     .entries(leader)
     .filter(
       (entry) =>
-        entry.index > run.server(leader).commitIndex && run.isCommitted(entry) === expected.areCommitted,
+        entry.index > run.server(leader).commitIndex &&
+        run.isCommitted(entry) === expected.areCommitted &&
+        !run.isDoomed(entry),
     )
   const isListed = (named: LoggedCommand) => entries.some(({ index }) => index === named.index)
   return entries.length > 0 && (commands.length === 0 || eachEntry(values, run, isListed))

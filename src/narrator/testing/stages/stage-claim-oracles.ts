@@ -171,7 +171,11 @@ export const STAGE_ORACLES: Readonly<Record<BeatClaimId, StageOracle>> = {
   leaderCannotHear: ({ leader, peers }, { run }) =>
     peers.every((id) => !run.canSend(serverId(id), serverId(leader))),
   cannotApplyYet: ({ servers, contents }, evidence) =>
-    servers.every((id) => findTurn(id, evidence).now.commitIndex < contents.last),
+    servers.every((id) => {
+      const { now } = findTurn(id, evidence)
+      const entry = findEntry(now, contents.last)
+      return now.commitIndex < contents.last && !(entry && evidence.run.isDoomed(entry))
+    }),
   committedByCount: (values, evidence) =>
     commitsByCount(values, evidence) &&
     values.commands.every((command) => {

@@ -93,9 +93,9 @@ const CLAIM_IDS: Readonly<Record<Statement['kind'], readonly Claim['id'][]>> = {
   ],
   twoLeaders: ['rivals', 'rivalsWithoutMajority', 'rivalsWithOneMajority'],
   missingEntries: ['lackCommands'],
-  strayEntry: ['strayCommands', 'uncommittedCommands'],
+  strayEntry: ['strayCommands', 'uncommittedCommands', 'doomedCommands'],
   manyEntriesDiffer: ['lackEntries', 'strayEntries', 'uncommittedEntries'],
-  uncommittedEntry: ['uncommittedCommands', 'cannotCommitYet'],
+  uncommittedEntry: ['uncommittedCommands', 'doomedCommands', 'cannotCommitYet'],
   noReply: ['noReply', 'noReplyMayRetry', 'committedWithoutReply', 'lostWithoutReply', 'undelivered'],
 
   // Remedies
