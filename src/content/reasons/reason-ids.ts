@@ -17,6 +17,8 @@ const SITUATION_IDS = [
   'longerLog',
   'repair',
   'strayEntries',
+  'doomedEntry',
+  'safeEntry',
   'unknownCommit',
   'replay',
   'membership',

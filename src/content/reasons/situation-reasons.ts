@@ -92,7 +92,21 @@ export const SITUATION_REASONS = {
     title: t('Only a conflict deletes entries.'),
     citation: '§5.3',
     text: t(
-      'Entries flow only from the leader. A request that omits an entry may just be old and delayed, so a follower keeps it. Leftover entries are not applied unless they are committed. This leader’s next entry would replace them, but until then a later leader could still commit them.',
+      'Entries flow only from the leader. A request that omits an entry may just be old and delayed, so a follower keeps it. Leftover entries are not applied unless they are committed. A later leader could still commit them, but only until a conflicting entry is committed.',
+    ),
+  },
+  doomedEntry: {
+    title: t('A commit rules out every conflicting entry.'),
+    citation: '§5.4',
+    text: t(
+      'Only one entry is ever committed at an index, and every later leader has it. So no leader can commit a different entry there, or any entry that follows the different one. A leftover copy is never applied, and stays only until a leader overwrites it.',
+    ),
+  },
+  safeEntry: {
+    title: t('An entry can be safe before it is committed.'),
+    citation: '§5.4',
+    text: t(
+      'Once every server stores an entry, or a majority does in the term that created it, every later leader has it. But a leader cannot see the other logs. So it commits only when a majority has confirmed an entry from its own term, which commits all before it.',
     ),
   },
   unknownCommit: {

@@ -1,5 +1,6 @@
 // The answer about a client: whether the promises to it hold, and what has become of its other commands.
 
+import { groups } from 'd3-array'
 import { dequal } from 'dequal'
 import { canServerReachQuorum, currentLeader } from '#analysis/queries/cluster.ts'
 import { type Claim, remark } from '#content/narration/facts/claim.ts'
@@ -21,10 +22,16 @@ import {
 } from './fate.ts'
 import { findLast, nameServers, type Point, type Points, point, say, type View } from './view.ts'
 
-/** A command that got no result. */
+/** A command that got no result, at least one of the times that the client issued it. */
 export interface CommandRow {
-  readonly serial: number
   readonly command: ClientCommand
+  /** Oldest first. A retry by hand is a new operation, with an entry and a fate of its own. */
+  readonly attempts: readonly Attempt[]
+}
+
+export interface Attempt {
+  readonly command: ClientCommand
+  readonly hasResult: boolean
   /** What the client was told. */
   readonly told: Claim
   /** `null` if the frame does not show it. */
@@ -42,15 +49,24 @@ const TOLD_CLAIMS = {
   answered: 'toldNothingAndGaveUp',
 } as const
 
+/** The last point says whether the promises to the client hold, unless one is broken and so comes first. */
 export function listClientPoints(view: View, client: ClientViewModel, rows: readonly CommandRow[]): Points {
   const leader = currentLeader(view.frame.servers)
   const isMistaken =
     view.followsRules && leader !== null && client.leader !== null && client.leader !== leader.id
-  const hasFate = (id: Claim['id']) => view.followsRules && rows.some(({ fate }) => fate?.id === id)
+  const unanswered = rows.flatMap(({ attempts }) => attempts.slice(-1)).filter(({ hasResult }) => !hasResult)
+  const hasFate = (id: Claim['id']) => view.followsRules && unanswered.some(({ fate }) => fate?.id === id)
+  const promises = describePromises(view, client)
+  const startsWithPromises =
+    unanswered.length === 0 || promises.claims.some((claim) => claim && claim.id === 'promiseIsBroken')
+  const commands = unanswered.map(({ command }) => command)
+  const isLost = unanswered.every(({ fate }) => fate?.id === 'commandIsDoomed')
   return [
     ...listHarms(view, client),
-    describePromises(view, client),
-    view.followsRules && rows.map((row) => explainSilence(view, row)).find((found) => found),
+    startsWithPromises && promises,
+    commands.length > 0 &&
+      point(isLost ? 'lostWrite' : 'noReply', say('lacksResults', { client: client.id, commands })),
+    view.followsRules && unanswered.map((attempt) => explainSilence(view, attempt)).find((found) => found),
     hasFate('commandIsDoomed') &&
       point(
         'lostWrite',
@@ -76,6 +92,7 @@ export function listClientPoints(view: View, client: ClientViewModel, rows: read
         'request',
         say('believesFormerLeader', { client: client.id, server: client.leader, leader: leader.id }),
       ),
+    !startsWithPromises && { ...promises, claims: promises.claims.slice(-1) },
   ]
 }
 
@@ -89,7 +106,7 @@ function describeReply(view: View, { id: client }: ClientViewModel): Claim | nul
 }
 
 /** Says why the leader that accepted a command has not committed it. */
-function explainSilence(view: View, { command, entry, fate }: CommandRow): Point | null {
+function explainSilence(view: View, { command, entry, fate }: Attempt): Point | null {
   if (entry === undefined || fate === null || fate.id === 'commandIsCommitted') return null
   const append = findLast(
     view,
@@ -169,24 +186,40 @@ function describeBrokenPromise(
 
 const MAX_CHECKED_PROMISES = 20
 
-/** Lists a client's recent commands that got no result, oldest first. */
+/** Lists a client's recent commands that got no result. Those that still have none come first, oldest first. */
 export function listCommandRows(view: View, client: ClientViewModel): CommandRow[] {
   const operations = [...client.done, ...client.pending].sort((a, b) => a.serial - b.serial)
-  return operations
-    .filter(({ result }) => result === null || result.kind === 'SessionExpired')
-    .map((operation) => {
-      const { serial, command, state } = operation
-      const values = { client: client.id, serial }
-      const entries = listEntriesOf(view, client, operation)
-      const fate = entries && isKeyValueWrite(command) ? describeCommandFate(view, entries) : null
-      return {
-        serial,
-        command,
-        told: say(TOLD_CLAIMS[state], values),
-        fate: fate && { ...fate, values: { ...fate.values, ...values } },
-        entry: entries?.at(-1),
-      }
-    })
+  return groups(
+    operations,
+    (operation) => operations.find(({ command }) => dequal(command, operation.command)) ?? operation,
+  )
+    .filter(([, equals]) => !equals.every(hasResult))
+    .map(([{ command }, equals]) => ({
+      command,
+      attempts: equals.map((operation) => describeAttempt(view, client, operation)),
+    }))
+    .sort((a, b) => Number(a.attempts.at(-1)?.hasResult) - Number(b.attempts.at(-1)?.hasResult))
+}
+
+const hasResult = ({ result }: ClientOperation): boolean =>
+  result !== null && result.kind !== 'SessionExpired'
+
+function describeAttempt(view: View, client: ClientViewModel, operation: ClientOperation): Attempt {
+  const { serial, command, state } = operation
+  const values = { client: client.id, serial }
+  if (hasResult(operation)) {
+    const told = say(isPromise(operation) ? 'toldSuccess' : 'toldResult', values)
+    return { command, hasResult: true, told, fate: null, entry: undefined }
+  }
+  const entries = listEntriesOf(view, client, operation)
+  const fate = entries && isKeyValueWrite(command) ? describeCommandFate(view, entries) : null
+  return {
+    command,
+    hasResult: false,
+    told: say(TOLD_CLAIMS[state], values),
+    fate: fate && { ...fate, values: { ...fate.values, ...values } },
+    entry: entries?.at(-1),
+  }
 }
 
 /** Lists the entries that leaders have appended for an operation, or returns `null` if an equal one may own them. */

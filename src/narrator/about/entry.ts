@@ -11,6 +11,7 @@ import { arrange, findVoters, pickAnyMajority } from '../arguments/majorities.ts
 import { explainMissingMessages, explainMissingReplies, isCut } from './delivery.ts'
 import {
   areHoldersKnown,
+  chooseFateReason,
   describeFate,
   describeHolders,
   type Entry,
@@ -23,7 +24,7 @@ import {
   listHolders,
   nameEntry,
 } from './fate.ts'
-import { BACKING_UP, explainLastRejection } from './missing-entry.ts'
+import { BACKING_UP, explainLastRejection, explainReplacement } from './missing-entry.ts'
 import { findLast, nameServers, type Point, type Points, point, say, type View } from './view.ts'
 
 /** What a search of the futures has found for an undecided entry. */
@@ -46,9 +47,14 @@ export function listEntryPoints(
     server: server.id,
     currentTerm: server.currentTerm,
   }
-  const [first, ...others] = listFatePoints().filter((item) => !!item)
+  const replacement = explainReplacement(view, server, entry)
+  // After that, there is no room for both the fate and the leader's count.
+  const [first, ...others] = listFatePoints()
+    .filter((item) => !!item)
+    .filter(({ reason }) => !replacement || reason !== 'leader.success')
   // What an unusual entry is matters more than the details of its fate.
   return [
+    replacement,
     first && { ...first, claims: first.claims.toSpliced(1, 0, describeKind(view, server, entry)) },
     ...others,
     term && point('leader.append', say('entryKeepsTerm', term)),
@@ -75,7 +81,7 @@ export function listEntryPoints(
 function reportEntry(view: View, server: ServerViewModel, entry: Entry, futures: Futures | undefined): Point {
   const committedTerm = entry.index <= view.commitIndex && findCommittedTerm(view, entry.index)
   return point(
-    'leader.commit',
+    chooseFateReason(view, entry),
     describeFate(view, entry, { canBeLost: !!futures?.overwriter }),
     describeHolders(view, entry) ?? say('hasEntryNow', { ...nameEntry(view, entry), server: server.id }),
     !!committedTerm && committedTerm !== entry.term && describeConflict(view, entry),
@@ -195,7 +201,7 @@ export function explainUnknownCommit(view: View, server: ServerViewModel, entry:
 function explainDoom(view: View, server: ServerViewModel, entry: Entry): Point {
   const fate = describeFate(view, entry)
   return point(
-    'strayEntries',
+    'doomedEntry',
     fate,
     fate?.id !== 'fateIsRetried' && describeConflict(view, entry),
     ...explainSurvival(view, server, entry),
@@ -257,7 +263,11 @@ function explainUncommitted(
     leader && !isOlder && explainUncountedCopies(view, leader, entry),
     {
       ...shortage,
-      reason: shortage?.reason ?? (isOlder ? 'leader.ownTerm' : 'leader.commit'),
+      reason: chooseFateReason(
+        view,
+        entry,
+        shortage?.reason ?? (isOlder ? 'leader.ownTerm' : 'leader.commit'),
+      ),
       claims: [fate, ...(shortage?.claims ?? []), describeRival(view, entry)],
     },
     point(

@@ -13,7 +13,15 @@ import { findEntryTerm } from '../arguments/evidence.ts'
 import { findCaptionSubject } from '../subject/caption-subject.ts'
 import { type CommandRow, listClientPoints, listCommandRows } from './client.ts'
 import { type Futures, listEntryPoints } from './entry.ts'
-import { describeFate, type Entry, findCommittedTerm, findContents, findFate, holds } from './fate.ts'
+import {
+  chooseFateReason,
+  describeFate,
+  type Entry,
+  findCommittedTerm,
+  findContents,
+  findFate,
+  holds,
+} from './fate.ts'
 import { listMessagePoints } from './message.ts'
 import { listMissingEntryPoints } from './missing-entry.ts'
 import { listServerPoints } from './server.ts'
@@ -52,7 +60,7 @@ export function explainSubject(
     const client = view.frame.clients.find(({ id }) => id === subject.client)
     if (client === undefined) return null
     const rows = listCommandRows(view, client)
-    const answer = assemble(listClientPoints(view, client, rows))
+    const answer = assemble(listClientPoints(view, client, rows), { keepsLast: true })
     return answer && { ...answer, rows }
   }
   const server = view.frame.servers[subject.server - 1]
@@ -102,7 +110,7 @@ function explainPlace(
   const copy = server.entries.find((own) => own.index === index && own.term === term)
   const entry = { index, term, own: copy ?? findContents(view, { index, term }) }
   const isHeld = holds(view, server, entry)
-  if (isHeld === undefined) return assemble([point('leader.commit', describeFate(view, entry))])
+  if (isHeld === undefined) return assemble([point(chooseFateReason(view, entry), describeFate(view, entry))])
   const answer = assemble(
     isHeld ? listEntryPoints(view, server, entry, futures) : listMissingEntryPoints(view, server, entry),
   )

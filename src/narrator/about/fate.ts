@@ -1,7 +1,9 @@
 // What becomes of an entry, whichever logs have it.
 
 import { listLeaders } from '#analysis/queries/cluster.ts'
-import type { Claim, ClaimValues } from '#content/narration/facts/claim.ts'
+import type { Claim } from '#content/narration/facts/claim.ts'
+import type { ReasonId } from '#content/reasons/reason-ids.ts'
+import { logIndex } from '#core/base/ids.ts'
 import { isSamePayload } from '#core/raft/model/commands.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
@@ -9,6 +11,7 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { findEntryTerm, hasEntry } from '../arguments/evidence.ts'
 import { findVoters } from '../arguments/majorities.ts'
 import { nameRange } from '../beats/name-entries.ts'
+import { isDoomed } from '../status/unsettled.ts'
 import { findLast, nameServers, say, type View } from './view.ts'
 
 /** Identifies an entry in every log (§5.3). */
@@ -36,12 +39,22 @@ export function findFate(view: View, entry: Entry): Fate {
     return entry.index > commitIndex && view.isStateKnown ? 'open' : 'unknown'
   }
   if (committedTerm === undefined) return 'unknown'
-  if (entry.index <= commitIndex) return committedTerm === entry.term ? 'committed' : 'doomed'
-  // Terms never fall within a log, so this entry's log has another at the last committed index.
-  if (entry.term < committedTerm) return 'doomed'
+  if (isDoomed({ ...frame, highestCommitIndex: logIndex(commitIndex) }, entry)) return 'doomed'
+  if (entry.index <= commitIndex) return 'committed'
   const stored = listHolders(view, entry).filter(({ writing }) => writing === null)
   if (stored.length === frame.servers.length && !mayBeOverwritten(view, entry)) return 'everywhere'
   return isOnMajorityInItsTerm(view, entry) ? 'onMajority' : 'open'
+}
+
+/** Returns the reason for an entry's fate. While that is undecided, it is `ifOpen`, which may say so. */
+export const chooseFateReason = (view: View, entry: Entry, ifOpen: ReasonId = 'leader.commit'): ReasonId =>
+  FATE_REASONS[findFate(view, entry)] ?? ifOpen
+
+const FATE_REASONS: Partial<Record<Fate, ReasonId>> = {
+  committed: 'leader.commit',
+  everywhere: 'safeEntry',
+  onMajority: 'safeEntry',
+  doomed: 'doomedEntry',
 }
 
 /** Returns the term of the committed entry at an index, which is 0 at index 0. */
@@ -95,6 +108,16 @@ function isOnMajorityInItsTerm(view: View, entry: Entry): boolean {
 export const isDurable = ({ writing }: ServerViewModel, { index }: Entry): boolean =>
   writing === null || writing.durableIndex >= index
 
+/** The facts that list the entries that have left a log. */
+export const REMOVALS = [
+  'EntriesErased',
+  'ServerCrashed',
+  'SnapshotTaken',
+  'SnapshotInstalled',
+  'StorageLost',
+  'LogTailLost',
+] as const
+
 /** Returns an entry's contents, from a log, a message or the record of its deletion. */
 export function findContents(view: View, { index, term, own }: Entry): LogEntry | undefined {
   if (own !== undefined) return own
@@ -106,16 +129,12 @@ export function findContents(view: View, { index, term, own }: Entry): LogEntry 
   ]
   return (
     shown.find(isIt) ??
-    findLast(
-      view,
-      ['EntriesErased', 'ServerCrashed', 'SnapshotTaken', 'SnapshotInstalled', 'StorageLost', 'LogTailLost'],
-      ({ removed }) => removed?.some(isIt) ?? false,
-    )?.fact.removed?.find(isIt)
+    findLast(view, REMOVALS, ({ removed }) => removed?.some(isIt) ?? false)?.fact.removed?.find(isIt)
   )
 }
 
 /** Returns the values for a sentence about an entry. */
-export function nameEntry(view: View, entry: Entry): ClaimValues {
+export function nameEntry(view: View, entry: Entry) {
   const { index, term } = entry
   const found = findContents(view, entry)
   const { contents } = nameRange(found ? [found] : [], { first: index, last: index }, view.frame)

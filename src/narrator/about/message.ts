@@ -14,7 +14,7 @@ import type { MessageRecord } from '#core/simulation/history/records.ts'
 import { isSameMessageId, type MessageId } from '#core/simulation/model/script.ts'
 import { getServer } from '../arguments/argument.ts'
 import { nameRange } from '../beats/name-entries.ts'
-import { hasEnded, isCut } from './delivery.ts'
+import { hasEnded } from './delivery.ts'
 import { holds } from './fate.ts'
 import { explainVote, reportFact } from './last-change.ts'
 import { BACKING_UP, describeRejection, RESENDING } from './missing-entry.ts'
@@ -26,6 +26,9 @@ export function listMessagePoints(view: View, id: MessageId): Points {
   const flight = [...inFlightMessages, ...servers.flatMap(({ waiting }) => waiting)].find((other) =>
     isSameMessageId(other.id, id),
   )
+  // The network works the same whatever rules the servers break.
+  const obstacle = flight && view.areRulesKnown && explainObstacle(view, flight)
+  if (obstacle) return [obstacle, view.followsRules && explainPurpose(view, flight)]
   if (flight !== undefined && view.followsRules) return listFlightPoints(view, flight)
   const record = view.messages.findLast((other) => isSameMessageId(other, id))
   const known = flight?.message ?? record
@@ -85,26 +88,29 @@ function explainLoss({ followsRules }: View, record: MessageRecord): Point {
   )
 }
 
+/** Says what will keep a message from being handled, as things stand. */
+function explainObstacle({ frame }: View, { message, lossReason }: InFlightMessage): Point | null {
+  const values = nameMessage(message)
+  if (lossReason === 'Cut') return point('partition', say('willBeBlocked', values))
+  if (lossReason === 'Loss') return point('unreliableMessages', say('willBeLost', values))
+  const state = isServer(message.to) ? getServer(frame, message.to).state : 'up'
+  if (state === 'up') return null
+  const cause = say('headsForStopped', { ...values, state })
+  return state === 'down'
+    ? point('crash', say('willFindDown', values), cause)
+    : point('pause', say('awaitsResumption', values), cause)
+}
+
 function listFlightPoints(view: View, flight: InFlightMessage): Points {
   const { message } = flight
   const values = nameMessage(message)
   const purpose = explainPurpose(view, flight)
-  if (flight.lossReason === 'Cut' && isCut(view, message.from, message.to))
-    return [point('partition', say('willBeBlocked', values)), purpose]
   const hasLostSender = isServer(message.from) && getServer(view.frame, message.from).state === 'down'
   const change = hasLostSender
     ? point('crash', say('outlivesSender', values))
     : describeSenderChange(view, message)
   if (message.kind === 'ClientReply') return [purpose, change]
   const recipient = getServer(view.frame, message.to)
-  if (recipient.state !== 'up')
-    return [
-      point(
-        recipient.state === 'down' ? 'crash' : 'pause',
-        say('headsForStopped', { ...values, state: recipient.state }),
-      ),
-      purpose,
-    ]
   // A reply's news is what its sender decided. A request's is what its recipient will.
   const predictions = predictArrival(view, message, recipient)
   return message.kind.endsWith('Reply')
@@ -139,13 +145,10 @@ const PURPOSES: Partial<Record<MessageKind, readonly [ReasonId, Claim]>> = {
     'snapshot.send',
     remark('The leader has discarded entries that this follower needs, so it sends its snapshot instead.'),
   ],
-  InstallSnapshotReply: [
-    'snapshot.resume',
-    remark('This reply tells the leader how much of the snapshot has arrived.'),
-  ],
+  InstallSnapshotReply: ['snapshot.resume', remark('This reply says how much of the snapshot has arrived.')],
   TimeoutNow: [
     'transfer.timeoutNow',
-    remark('The leader is handing over, and tells its successor to start an election at once.'),
+    remark('The leader is handing over, and asks its successor to start an election at once.'),
   ],
   ReadIndex: [
     'read.askLeader',
@@ -153,7 +156,7 @@ const PURPOSES: Partial<Record<MessageKind, readonly [ReasonId, Claim]>> = {
   ],
   ReadIndexReply: [
     'read.askLeader',
-    remark('This reply tells a follower how much it must apply before it can answer a read.'),
+    remark('This reply says how much a follower must apply before it can answer a read.'),
   ],
 }
 

@@ -6,6 +6,7 @@ import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { explainMissingMessages } from './delivery.ts'
 import {
+  chooseFateReason,
   describeFate,
   describeHolders,
   type Entry,
@@ -13,6 +14,7 @@ import {
   findLeaderWithout,
   holds,
   nameEntry,
+  REMOVALS,
 } from './fate.ts'
 import { findRoleChange } from './last-change.ts'
 import { findLast, type Point, type Points, point, say, type View } from './view.ts'
@@ -27,9 +29,31 @@ export function listMissingEntryPoints(view: View, server: ServerViewModel, entr
       remark('A commit, and the client’s “done”, need only a majority.'),
   )
   const holders = point('leader.commit', describeHolders(view, entry))
-  if (!view.followsRules) return [point('leader.send', lack), fate, holders]
-  // That one copy was erased is not the entry's fate.
-  return [explainRemoval(view, server, entry) ?? explainLack(view, server, entry), fate, holders]
+  const removal = view.followsRules && explainRemoval(view, server, entry)
+  // Other logs may still hold an erased entry, so report its fate too.
+  if (removal) return [removal, fate, holders]
+  const cause = view.followsRules ? explainLack(view, server, entry) : point('leader.send', lack)
+  // The rules that would bring an entry here are beside the point once it is doomed.
+  return [findFate(view, entry) === 'doomed' ? { ...cause, reason: 'doomedEntry' } : cause, fate, holders]
+}
+
+/** Says which entry a server had at the index of one that it has now, and why it deleted that. */
+export function explainReplacement(view: View, server: ServerViewModel, entry: Entry): Point | null {
+  const isAtIndex = ({ index }: Entry) => index === entry.index
+  const fact = findLast(
+    view,
+    REMOVALS,
+    (fact) => fact.server === server.id && !!fact.removed?.some(isAtIndex),
+  )?.fact
+  const old = fact?.kind === 'EntriesErased' && fact.removed?.find(isAtIndex)
+  if (!old || old.term === entry.term) return null
+  const { contents } = nameEntry(view, entry)
+  const values = { ...nameEntry(view, old), entry: contents, entryTerm: entry.term, server: server.id }
+  return point(
+    'appendEntries.truncate',
+    say('replacedEntry', values),
+    explainRemoval(view, server, old)?.claims[0],
+  )
 }
 
 function explainRemoval(view: View, { id: server }: ServerViewModel, entry: Entry): Point | null {
@@ -64,7 +88,12 @@ export function explainLack(view: View, server: ServerViewModel, entry: Entry): 
       lack,
       remark('A leader never takes entries from others, and needs only the committed ones to win.'),
     )
-  if (without) return point('strayEntries', lack, say('latestLeaderLacks', { ...values, leader: without.id }))
+  if (without)
+    return point(
+      chooseFateReason(view, entry, 'strayEntries'),
+      lack,
+      say('latestLeaderLacks', { ...values, leader: without.id }),
+    )
   const leader = currentLeader(view.frame.servers)
   if (leader === null) return point('leader.send', lack, say('nobodySendsEntries', {}))
   const peer = leader.peers.find(({ id }) => id === server.id)

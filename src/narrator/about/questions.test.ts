@@ -3,6 +3,7 @@ import { formatClaim } from '#content/narration/facts/claim.ts'
 import { toRunPosition } from '#core/simulation/history/position.ts'
 import { PROGRAM, TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
+import { formatCommandRows } from '#ui/caption/why/command-rows.ts'
 import { answerWithFutures } from '../testing/about/answers.ts'
 import { openLink, QUESTIONS } from '../testing/about/questions.ts'
 import { RecordedRun } from '../testing/about/recorded-run.ts'
@@ -25,7 +26,7 @@ async function answer(question: (typeof QUESTIONS)[number]) {
     answerWithFutures(new RecordedRun(scenario, at), moment, subject) ?? expect.unreachable()
   return [
     ...claims.map(formatClaim),
-    ...rows.map(({ told, fate }) => `| ${formatClaim(told)} | ${fate ? formatClaim(fate) : ''}`),
+    ...formatCommandRows(rows).map(({ commands, state }) => `| ${commands} | ${state}`),
   ]
 }
 
@@ -37,8 +38,7 @@ test('a beginner’s questions get these answers', async () => {
 
 test('with a learner’s program, a client’s writes are called neither safe nor unsafe', async () => {
   const { moment, subject } = await open(QUESTIONS.at(-1) ?? expect.unreachable())
-  const [headline] = explainSubject(moment, subject, PROGRAM)?.claims ?? []
-  expect(headline?.message).toMatch(/depends on the program/)
+  expect(explainSubject(moment, subject, PROGRAM)?.claims.at(-1)?.message).toMatch(/depends on the program/)
 })
 
 test('the entries from before a trace begins are not called a snapshot', async () => {

@@ -10,6 +10,7 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { BUGS } from '#core/scenario/bugs/catalog.ts'
 import { type CheckedClaim, checkRun, isTrue } from '../testing/about/answers.ts'
 import { openLink, QUESTIONS } from '../testing/about/questions.ts'
+import { SITUATIONS } from '../testing/about/situations.ts'
 import { createRandomRun } from '../testing/fault-runs.ts'
 import { createEventfulRun } from '../testing/stages/stage-situations.ts'
 
@@ -39,6 +40,10 @@ describe('every subject has a true answer at every rest', () => {
 
   test.for(QUESTIONS)('of the run in which someone asks: $question', async ({ link }) => {
     expect(findProblems(await openLink(link), { maxRests: 10 })).toEqual([])
+  })
+
+  test.for(Object.entries(SITUATIONS))('of %s', ([, setup]) => {
+    expect(findProblems(setup)).toEqual([])
   })
 
   test('of Figure 8, once the futures are searched', () => {

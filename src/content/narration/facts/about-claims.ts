@@ -44,7 +44,7 @@ export const ABOUT_MESSAGES = {
   fateIsRetried: msg(
     'This entry can never be committed, but the client sent {contents} again, and that is committed at index {index}.',
   ),
-  fateIsOpen: msg('{entry} is not committed yet.'),
+  fateIsOpen: msg('{entry} is not committed.'),
   fateCanBeLost: msg('{entry} is not committed, and can still be lost.'),
   fateWasCommitted: msg('{entry} has been committed.'),
   fateWasLost: msg('{entry} was committed, and then lost: no log has it.'),
@@ -57,8 +57,8 @@ export const ABOUT_MESSAGES = {
     '{servers} {count, plural, one {has} other {have}} {contents} at that index, and neither entry is committed.',
   ),
   wasCommittedBy: msg('{leader} committed it while it was the leader.'),
-  couldWinWithoutEntry: msg('{other} could become the leader without it, and overwrite it.'),
-  canStillCommit: msg('It can still be committed.'),
+  couldWinWithoutEntry: msg('{other} could become the leader without {contents}, and overwrite it.'),
+  canStillCommit: msg('{entry} can still be committed.'),
 
   // Who has an entry, and who knows
   isStoredOnlyBy: msg(
@@ -69,7 +69,7 @@ export const ABOUT_MESSAGES = {
   knowsFewerCopies: msg(
     '{leader} knows of {count, plural, one {# copy} other {# copies}} of {contents}, but there are {copyCount}.',
   ),
-  waitsForCount: msg('Nobody applies it until {leader} has counted {needed} copies.'),
+  waitsForCount: msg('Nobody applies {contents} until {leader} has counted {needed} copies.'),
   waitsForOwnTerm: msg(
     '{entry} is from term {term}, so {leader} commits it only along with an entry from term {leaderTerm}.',
   ),
@@ -90,13 +90,13 @@ export const ABOUT_MESSAGES = {
     'Only the leader counts copies, and {server} finds out from a later message of {leader}’s.',
   ),
   othersAreUnaware: msg(
-    '{servers} {count, plural, one {does} other {do}} not know yet that it is committed.',
+    '{servers} {count, plural, one {does} other {do}} not know yet that {contents} is committed.',
   ),
   commitNeededNoMore: msg(
-    '{servers} {count, plural, one {lacks} other {lack}} it, but a commit needs only a majority.',
+    '{servers} {count, plural, one {lacks} other {lack}} {contents}, but a commit needs only a majority.',
   ),
-  keepsUntilConflict: msg('{server} deletes it only when a leader sends an entry that conflicts with it.'),
-  heartbeatEndsEarlier: msg('{leader}’s heartbeat carries no entry, so it deletes nothing.'),
+  keepsUntilConflict: msg('{server}’s copy of {contents} stays until a leader sends a conflicting entry.'),
+  heartbeatEndsEarlier: msg('{leader}’s heartbeat carries no entry, and so deletes nothing.'),
 
   // What an entry is
   entryIsNoOp: msg(
@@ -115,11 +115,13 @@ export const ABOUT_MESSAGES = {
     'It is a read. A replaced leader could return an old value, so the leader first proves by a commit that it still leads.',
   ),
   entryIsRepeated: msg(
-    'Entry {index} holds the same request, which reached a leader twice. {hasSession, select, true {The client’s session makes servers skip the later one} other {Without a session, servers apply each one that commits}}.',
+    'Its request reached a leader twice, and is also at index {index}. {hasSession, select, true {The client’s session makes servers skip the repeat} other {Without a session, servers apply the request each time that it commits}}.',
   ),
   entryKeepsTerm: msg(
-    'The leader of term {term} created it. It keeps that term, although {server} is in term {currentTerm}.',
+    '{entry} keeps the term in which it was created, {term}, although {server} is in term {currentTerm}.',
   ),
+  // Here `entry` is the subject, and `contents` is what was at its index before.
+  replacedEntry: msg('{entry} replaced {contents} from term {term} in {server}’s log.'),
 
   // An entry that a log lacks
   lacksEntryNow: msg('{server} does not have {contents}.'),
@@ -298,7 +300,7 @@ export const ABOUT_MESSAGES = {
   ),
   readsUnchecked: msg('With these settings, {server} answers a read from this state, even if it is stale.'),
 
-  // A message: where it is, and why it was sent
+  // A message: where it is, and why it was sent. These say what it carries, and not its effect, since it may have none.
   isNotSentNow: msg('This message has not been sent at this point of the run.'),
   isUnderWay: msg('{message} is on its way to {recipient}.'),
   hasReached: msg('{message} has reached {recipient}.'),
@@ -306,6 +308,9 @@ export const ABOUT_MESSAGES = {
   foundRecipientDown: msg('{message} was lost, because {recipient} was down.'),
   wasLostOnTheWay: msg('{message} to {recipient} was lost on the way.'),
   willBeBlocked: msg('{message} cannot cross the cut link to {recipient}, but {sender} cannot tell.'),
+  willBeLost: msg('{message} to {recipient} will be lost on the way, but {sender} cannot tell.'),
+  willFindDown: msg('{message} will be lost, unless {recipient} restarts before it arrives.'),
+  awaitsResumption: msg('{message} will not be handled until {recipient} resumes.'),
   headsForStopped: msg(
     '{recipient} is {state, select, down {down} other {paused}}, but {sender} cannot tell.',
   ),
@@ -316,7 +321,7 @@ export const ABOUT_MESSAGES = {
   carriedHeartbeat: msg('It was a heartbeat.'),
   carriedEntries: msg('It carried {entries}.'),
   keepsSentTerm: msg('It still carries term {oldTerm}, although {sender} has moved on to term {term}.'),
-  isHeartbeatFor: msg('This heartbeat tells {recipient} that {sender} leads, and how much is committed.'),
+  isHeartbeatFor: msg('This heartbeat says that {sender} leads, and how much is committed.'),
   carriesUnconfirmed: msg(
     '{sender} sends {contents}, because {recipient} has not confirmed {length, plural, one {it} other {them}}.',
   ),
@@ -325,12 +330,12 @@ export const ABOUT_MESSAGES = {
     '{sender} asks {recipient} for its vote in term {term}, and describes its own last entry.',
   ),
   confirmsMatch: msg('{sender} confirms that its log matches {recipient}’s up to index {last}.'),
-  confirmsHeartbeat: msg('{sender} answers a heartbeat, which shows {recipient} that it is still there.'),
+  confirmsHeartbeat: msg('{sender} answered a heartbeat, to show {recipient} that it was still there.'),
   bringsCommand: msg(
     '{client} sends {command} to {recipient}. It cannot see who leads, and so has to try a server.',
   ),
-  bringsResult: msg('{sender} tells {client} the result. Until this arrives, {client} does not know it.'),
-  bringsRedirect: msg('{sender} is not the leader, and tells {client} to try {leader}.'),
+  bringsResult: msg('{sender} sends {client} the result, which {client} knows only once a reply arrives.'),
+  bringsRedirect: msg('{sender} is not the leader, so its reply says that {client} should try {leader}.'),
   bringsRefusal: msg('{sender} cannot take the command now, so {client} will have to try again.'),
 
   // What a message will do
@@ -379,11 +384,14 @@ export const ABOUT_MESSAGES = {
   ),
 
   // A client
+  lacksResults: msg('{client} has no result for {commands}.'),
   noPromiseIsBroken: msg('Every write that was promised to {client} is safe.'),
   promisesHold: msg(
-    'It was told that {commands} succeeded, and {count, plural, one {that write} other {those writes}} cannot be lost while the disks keep their data.',
+    '{client} was told that {commands} succeeded, and {count, plural, one {that write} other {those writes}} cannot be lost while the disks keep their data.',
   ),
-  allPromisesHold: msg('Those writes are committed, and cannot be lost while the disks keep their data.'),
+  allPromisesHold: msg(
+    'The writes that succeeded for {client} are committed, and cannot be lost while the disks keep their data.',
+  ),
   nothingPromised: msg('{client} has not been told that any write succeeded, so no promise can be broken.'),
   promiseIsBroken: msg(
     '{client} was told that {command} succeeded, but {isNowhere, select, true {no log has it} other {the leader does not have it}}.',
@@ -400,6 +408,8 @@ export const ABOUT_MESSAGES = {
   believesFormerLeader: msg(
     '{client} still takes {server} for the leader, because no reply has named {leader}.',
   ),
+  toldSuccess: msg('told that it succeeded'),
+  toldResult: msg('got its result'),
   toldNothingYet: msg('no reply'),
   toldToRetry: msg('told to try again'),
   toldNothingAndGaveUp: msg('gave up without an answer'),
@@ -409,7 +419,7 @@ export const ABOUT_MESSAGES = {
   commandIsSafe: msg('on {servers}, and cannot be lost'),
   commandIsCommitted: msg('{count, plural, one {committed} =2 {committed twice} other {committed # times}}'),
   commandIsDoomed: msg(
-    '{count, plural, =0 {erased, and in no log} other {still on {servers}, but can never be committed}}',
+    '{count, plural, =0 {erased from every log} other {still on {servers}, but can never be committed}}',
   ),
 
   // The labels of a diagram's groups

@@ -9,6 +9,7 @@ import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { explainSubject, type SubjectAnswer } from '../../about/explain-subject.ts'
 import { getPlayedRun } from '../played-runs.ts'
+import { COHERENCE_CHECKS } from './coherence.ts'
 import { searchFutures } from './futures.ts'
 import { ABOUT_ORACLES, Evidence } from './oracles.ts'
 import { RecordedRun, type State } from './recorded-run.ts'
@@ -83,6 +84,12 @@ export function checkRun(setup: SimulationConfig, { maxRests = 60, searches = fa
       const where = `${JSON.stringify(subject)} after ${eventCount} events, ${moment.position.stage ?? 'whole'}`
       if (answer === null) problems.set('no answer', `No answer about ${where}`)
       const evidences = [new Evidence(run, eventCount, subject), ...listStagedEvidence(run, moment, subject)]
+      for (const [flaw, isAbsent] of Object.entries(COHERENCE_CHECKS))
+        if (answer && !evidences.some((evidence) => isAbsent(answer, evidence)))
+          problems.set(
+            flaw,
+            `${flaw}: “${answer.claims.map(formatClaim).join(' ')}” (${answer.reason}), ${where}`,
+          )
       for (const claim of answer ? listClaims(answer) : []) {
         const { id, values } = claim
         if (id === null || !(id in ABOUT_ORACLES)) continue
@@ -131,7 +138,7 @@ function listStagedEvidence(
 
 export const listClaims = ({ claims, rows, diagram }: SubjectAnswer): Claim[] => [
   ...claims,
-  ...rows.flatMap(({ told, fate }) => (fate ? [told, fate] : told)),
+  ...rows.flatMap(({ attempts }) => attempts).flatMap(({ told, fate }) => (fate ? [told, fate] : told)),
   ...(diagram?.groups.map(({ label }) => label) ?? []),
 ]
 

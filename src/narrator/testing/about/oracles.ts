@@ -1,15 +1,18 @@
 // Checks each sentence about a subject against the recorded states and messages of a run, against copies in which a
 // message is delivered, and against random futures.
 
-import { group } from 'd3-array'
+import { greatest, group } from 'd3-array'
 import { dequal } from 'dequal'
 import type { AboutClaimId } from '#content/narration/facts/about-claims.ts'
 import type { ClaimValues } from '#content/narration/facts/claim.ts'
+import { millis } from '#core/base/ids.ts'
 import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import type { WhySubject } from '#core/scenario/why-subject.ts'
 import { simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
+import type { MessageLossReason } from '#core/simulation/model/facts.ts'
 import { listCommittedLogs, searchFutures } from './futures.ts'
 import { RecordedRun, type SentMessage, type ServerState, type State } from './recorded-run.ts'
 
@@ -93,6 +96,25 @@ export class Evidence {
       ({ flight: { id, sentIn } }) =>
         id.n === n && id.from === from && id.to === to && id.copy === copy && sentIn < this.count,
     )
+  }
+
+  /** The subject as the network has it now, with what will become of it. */
+  get flight() {
+    return this.state.world.network.inFlight
+      .all()
+      .find(({ serial }) => serial === this.sentSubject?.flight.serial)
+  }
+
+  /** Says how the subject ends if nobody intervenes: `null` if it is handled, and `undefined` if it still waits. */
+  ending() {
+    const { world } = this.run.fork(this.state)
+    const { flight = this.sentSubject?.flight as InFlightMessage } = this
+    const endings: (MessageLossReason | null)[] = []
+    world.observer = { ended: ({ serial }, why) => serial === flight.serial && endings.push(why) }
+    // A held message is never due.
+    const until = Math.min(flight.endsAt, world.now + millis(2000))
+    while (endings.length === 0 && world.nextAt() <= until && world.advance());
+    return endings[0]
   }
 
   get message() {
@@ -460,6 +482,17 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
       'InstallSnapshot',
       (_, before, after) => before.lastApplied < v.last && after.lastApplied === v.last,
     ),
+  replacedEntry: (v, r) => {
+    const { first } = v.contents
+    const [present, earlier] = r
+      .changes(v.server)
+      .flatMap(({ before, after }) => [after.log[first - 1], before.log[first - 1]])
+      .filter((entry) => entry !== undefined)
+      .filter((entry, i, all) => entry.term !== all[i - 1]?.term)
+    const isAt = (entry: LogEntry | undefined, values: Values) =>
+      has({ log: Object.assign([], { [first - 1]: entry }) }, values)
+    return isAt(present, { ...v, contents: v.entry, term: v.entryTerm }) && isAt(earlier, v)
+  },
   deletedInConflict: (v, r) => {
     const change = wasDeleted(v, r)
     return (
@@ -758,11 +791,12 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
   wasBlocked: (_, r) => r.wasLost(r.sentSubject, /Cut/),
   foundRecipientDown: (_, r) => r.wasLost(r.sentSubject, /Server/),
   wasLostOnTheWay: (_, r) => r.wasLost(r.sentSubject, /Loss|Dropped/),
-  willBeBlocked: (v, r) =>
-    r.isCut(v.sender, v.recipient) &&
-    r.state.world.network.inFlight
-      .all()
-      .some(({ serial, lossReason }) => serial === r.sentSubject?.flight.serial && lossReason !== null),
+  willBeBlocked: (v, r) => r.isCut(v.sender, v.recipient) && !!r.flight?.lossReason,
+  willBeLost: (_, r) => r.flight?.lossReason === 'Loss' && r.ending() !== null,
+  willFindDown: (v, r) =>
+    r.get(v.recipient).state === 'down' && r.message.to === v.recipient && r.ending() !== null,
+  awaitsResumption: (v, r) =>
+    r.get(v.recipient).state === 'paused' && r.message.to === v.recipient && r.ending() === undefined,
   headsForStopped: (v, r) => r.get(v.recipient).state === v.state,
   outlivesSender: (v, r) => r.get(v.sender).state === 'down',
   senderGaveUpRole: (v, r) =>
@@ -943,6 +977,16 @@ export const ABOUT_ORACLES: Readonly<Record<AboutClaimId, Oracle>> = {
     r.state.world.clients.some(({ id, leader }) => id === v.client && leader === v.server) &&
     r.get(v.leader).role === 'leader' &&
     v.leader !== v.server,
+  lacksResults: (v, r) =>
+    v.commands.every((command) => {
+      const last = greatest(
+        r.operations(v.client).filter((other) => dequal(other.command, command)),
+        ({ serial }) => serial,
+      )
+      return last !== undefined && (last.result === null || last.result.kind === 'SessionExpired')
+    }),
+  toldSuccess: (v, r) => r.promises(v.client).some(({ serial }) => serial === v.serial),
+  toldResult: (v, r) => r.operation(v)?.state === 'answered' && !ABOUT_ORACLES.toldNothingAndGaveUp(v, r),
   toldNothingYet: (v, r) => r.operation(v)?.state === 'waiting',
   toldToRetry: (v, r) => r.operation(v)?.state === 'backing off',
   toldNothingAndGaveUp: (v, r) =>

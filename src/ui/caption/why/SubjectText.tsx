@@ -1,9 +1,9 @@
 import { formatClaim } from '#content/narration/facts/claim.ts'
-import { formatCommandInSentence } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CommandRow } from '#narrator/about/client.ts'
 import type { SubjectAnswer } from '#narrator/about/explain-subject.ts'
+import { formatCommandRows } from './command-rows.ts'
 import { GroupDiagram } from './GroupDiagram.tsx'
 import './why.css'
 
@@ -16,8 +16,8 @@ export function SubjectText({ answer, hasDiagram }: { answer: SubjectAnswer; has
         <p>
           <b>{headline}</b>
         </p>
-        {sentences.length > 0 && <p>{joinSentences(...sentences)}</p>}
         {answer.rows.length > 0 && <CommandTable rows={answer.rows} />}
+        {sentences.length > 0 && <p>{joinSentences(...sentences)}</p>}
       </div>
       {hasDiagram && answer.diagram && <GroupDiagram {...answer.diagram} />}
     </div>
@@ -27,11 +27,10 @@ export function SubjectText({ answer, hasDiagram }: { answer: SubjectAnswer; has
 const CommandTable = ({ rows }: { rows: readonly CommandRow[] }) => (
   <table className="why-commands" aria-label={t('Commands without a result')}>
     <tbody>
-      {rows.map(({ serial, command, told, fate }) => (
-        <tr key={serial}>
-          <th scope="row">{formatCommandInSentence(command)}</th>
-          <td>{formatClaim(told)}</td>
-          <td>{fate && formatClaim(fate)}</td>
+      {formatCommandRows(rows).map(({ commands, state }) => (
+        <tr key={state}>
+          <th scope="row">{commands}</th>
+          <td>{state}</td>
         </tr>
       ))}
     </tbody>

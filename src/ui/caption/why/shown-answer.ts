@@ -1,18 +1,17 @@
 // Chooses what "Why?" says at a moment: the caption's answer, the subject's, or both.
 
 import { formatClaim } from '#content/narration/facts/claim.ts'
-import { formatCommandInSentence } from '#content/narration/sentence.ts'
 import type { ReasonId } from '#content/reasons/reason-ids.ts'
-import { joinPhrases, joinSentences } from '#core/i18n/join.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import type { CommandRow } from '#narrator/about/client.ts'
 import { explainSubject, isCaptionAbout, type SubjectAnswer } from '#narrator/about/explain-subject.ts'
 import { type Answer, explainCaption } from '#narrator/explain-caption.ts'
 import { findCaptionSubject } from '#narrator/subject/caption-subject.ts'
 import { getWhyStore } from '#services/actions/why.ts'
 import { getRunSource } from '../use-caption.ts'
+import { formatCommandRows } from './command-rows.ts'
 import { getFoundFutures } from './entry-futures.ts'
 
 export interface ShownAnswers {
@@ -29,9 +28,12 @@ export function findShownAnswers(run: Run, moment: PlaybackMoment, named?: Reaso
   const found = plain?.uncommitted && getFoundFutures(run, moment, plain.uncommitted)
   const futures = found && { overwriter: found.loss?.leader ?? null, canCommit: found.commit !== null }
   const subject = asked && futures ? explainSubject(moment, asked, capabilities, futures) : plain
-  const isElsewhere =
-    asked !== null && subject !== null && (named !== undefined || !isCaptionAbout(moment, asked))
-  return { subject, caption: isElsewhere ? null : explainShownCaption(run, moment, named) }
+  // The caption's answer would come first, and push a client's unanswered commands down.
+  const standsAlone =
+    asked !== null &&
+    subject !== null &&
+    (named !== undefined || subject.rows.length > 0 || !isCaptionAbout(moment, asked))
+  return { subject, caption: standsAlone ? null : explainShownCaption(run, moment, named) }
 }
 
 export function explainShownCaption(run: Run, moment: PlaybackMoment, named?: ReasonId): Answer | null {
@@ -48,16 +50,13 @@ export function getAnswerText(run: Run, moment: PlaybackMoment): { headline: str
   const { caption, subject } = findShownAnswers(run, moment)
   if (subject !== null) {
     const [headline = '', ...sentences] = subject.claims.map(formatClaim)
-    return { headline, text: joinSentences(...sentences, ...subject.rows.map(formatRow)) }
+    const rows = formatCommandRows(subject.rows).map(({ commands: command, state }) =>
+      t('{command}: {state}.', { command, state }),
+    )
+    return { headline, text: joinSentences(...rows, ...sentences) }
   }
   if (caption === null) return null
   const { argument, blame = '', caveat, text } = caption
   const sentences = argument ? argument.claims.map(formatClaim) : [caveat ?? '', text]
   return { headline: (argument?.heading ?? caption).title, text: joinSentences(blame, ...sentences) }
 }
-
-const formatRow = ({ command, told, fate }: CommandRow): string =>
-  t('{command}: {state}.', {
-    command: formatCommandInSentence(command),
-    state: joinPhrases(formatClaim(told), fate ? formatClaim(fate) : ''),
-  })
