@@ -2,7 +2,8 @@
 
 import type { Locator, Page } from '@playwright/test'
 import { logIndex, serverId } from '#core/base/ids.ts'
-import { REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
+import { encodeScenarioLink } from '#core/scenario/link.ts'
+import { loadReportedRun, REPORTED_LINKS } from '#narrator/testing/reported-runs.ts'
 import {
   chooseAction,
   click,
@@ -39,6 +40,16 @@ test('a comparison keeps its header', async ({ page }) => {
   await click(page.getByRole('gridcell', { name: /^S3, entry 2/ }).last())
   await expectInView(page, button(page, 'Share'), button(page, 'Play'))
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(LAPTOP.height)
+})
+
+test('a laptop shows all of a long answer', async ({ page }) => {
+  await page.setViewportSize({ ...LAPTOP, width: 1024 })
+  // The answer about the new leader follows that of the caption.
+  const scenario = await loadReportedRun('heartbeat-to-crashed')
+  const view = { ...scenario.view, why: { kind: 'server', server: serverId(5) } } as const
+  await openApp(page, await encodeScenarioLink({ ...scenario, view }, null))
+  await expectInView(page, page.locator('.why-subject p').last(), button(page, 'Share'), button(page, 'Play'))
+  expect(await page.locator('.why-body').evaluate((body) => body.scrollHeight - body.clientHeight)).toBe(0)
 })
 
 test('a phone keeps its playback bar, with a note or nine servers', async ({ page }) => {
