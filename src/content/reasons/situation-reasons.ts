@@ -97,14 +97,14 @@ export const SITUATION_REASONS = {
   },
   doomedEntry: {
     title: t('A commit rules out every conflicting entry.'),
-    citation: '§5.4',
+    citation: '§5.4.1',
     text: t(
       'Only one entry is ever committed at an index, and every later leader has it. So no leader can commit a different entry there, or any entry that follows the different one. A leftover copy is never applied, and stays only until a leader overwrites it.',
     ),
   },
   safeEntry: {
     title: t('An entry can be safe before it is committed.'),
-    citation: '§5.4',
+    citation: '§5.4.2',
     text: t(
       'Once every server stores an entry, or a majority does in the term that created it, every later leader has it. But a leader cannot see the other logs. So it commits only when a majority has confirmed an entry from its own term, which commits all before it.',
     ),
