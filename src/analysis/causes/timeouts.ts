@@ -50,7 +50,10 @@ export function explainTimeout(
     if (fact.kind === 'BecameCandidate' || fact.kind === 'PreVoteStarted')
       return { server, timeoutCauses: rank(explainElectionTimeout(history, timeout, server)) }
     if (fact.kind === 'SteppedDown' && fact.why.kind === 'NoQuorum')
-      return { server, timeoutCauses: rank(explainLostQuorum(history, timeout, server, fact.why.heard)) }
+      return {
+        server,
+        timeoutCauses: rank(explainLostQuorum(history, timeout, server, fact.why.heard ?? [])),
+      }
   }
   return null
 }

@@ -4,7 +4,7 @@
 // The bug then amends the fact: it adds or changes fields, for example to say that a vote was granted only because a
 // check was skipped.
 
-import type { LogIndex } from '../base/ids.ts'
+import type { LogIndex, ServerId } from '../base/ids.ts'
 import type { ReadMethod } from '../raft/model/client-facts.ts'
 import type { CandidacyReason, ComparedLogs, VoteRefusalReason } from '../raft/model/election-facts.ts'
 import type { RaftFact } from '../raft/model/facts.ts'
@@ -42,6 +42,12 @@ interface Amendments {
   }
   /** `role` is the role that the server gave up, or `null` if a leader adopted the term and went on leading. */
   TermAdopted: { role: Role | null }
+  /** A trace may not show from whom the leader still heard. */
+  SteppedDown: {
+    why:
+      | { readonly kind: 'NoQuorum'; readonly heard: readonly ServerId[] | null }
+      | { readonly kind: 'Removed' }
+  }
   /** The bugs that the vote depended on. */
   VoteGranted: { bugs?: readonly VotingBugId[] }
   PreVoteGranted: { bugs?: readonly VotingBugId[] }

@@ -464,6 +464,11 @@ function explainPreVote({ isRepeat, waited, forced }: FactOfKind<'PreVoteStarted
 function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
   switch (reason.kind) {
     case 'NoQuorum':
+      if (reason.heard === null)
+        return [
+          claim('heardTooFew', 'It heard from too few servers.'),
+          claim('heardTooFew', 'It did not hear from a majority within an election timeout.'),
+        ]
       return [
         claim('heardTooFew', 'It heard from too few servers.'),
         reason.heard.length === 0

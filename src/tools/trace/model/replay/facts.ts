@@ -83,16 +83,13 @@ function findDeposingMessage({ before, after, replay, eventIndex }: ReplayedEven
 function lostQuorumFacts({ server, before, after, replay, eventIndex }: ReplayedEvent): ServerFact[] {
   if (before.role !== 'leader' || after.role !== 'follower' || after.term === null) return []
   if (!replay.previousEvent(eventIndex)?.hasLostQuorum) return []
-  // The fact names the voters that the leader still heard from. That is nobody if one would have made a majority.
-  const isOneEnough = after.members !== null && after.members.length <= 3
-  if (!isOneEnough) return []
   return [
     {
       kind: 'SteppedDown',
       rule: 'Thesis §6.2',
       server,
       term: after.term,
-      why: { kind: 'NoQuorum', heard: [] },
+      why: { kind: 'NoQuorum', heard: null },
     },
   ]
 }

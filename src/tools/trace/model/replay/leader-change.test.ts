@@ -77,8 +77,8 @@ test('a follower that loses its leader is not taken for one', () => {
 const QUORUM_LOST = ['1 stepped down to follower since quorum is not active', '1 became follower at term 2']
 
 test.for([[ELECTED], [[]]])('a leader steps down when it loses its quorum, after %j', ([earlier = []]) => {
-  const lines = ['1 switched to configuration voters=(1 2 3)', ...earlier, ...QUORUM_LOST]
-  const why = { kind: 'NoQuorum', heard: [] }
+  const lines = [...earlier, ...QUORUM_LOST]
+  const why = { kind: 'NoQuorum', heard: null }
   expect(listFacts(lines).at(-1)).toMatchObject({ kind: 'SteppedDown', server: 1, term: 2, why })
   expect(listTraceFindings(lines)).toEqual([])
 })
