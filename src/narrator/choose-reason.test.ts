@@ -239,6 +239,16 @@ test('a reason says if its rule is broken, if another is, or if the servers’ r
   expect(toAnswer('leader.commit', correct, TRACE).caveat).toMatch(/other code/)
 })
 
+test('a run whose bug has been turned off is not said to have broken a rule', () => {
+  const repair = { kind: 'Change', settings: { voteTwice: false } } as const
+  const setup = shortRun({ settings: { voteTwice: true } }, ELECT_S1, [50, repair])
+  const frame = new HeadlessPlayback({ ...FRESH_SCENARIO, ...setup }).frameAt({
+    kind: 'time',
+    at: millis(100),
+  })
+  expect(toAnswer('leader.commit', frame).caveat).toMatch(/was on earlier/)
+})
+
 test('an impossible reply is explained by the repeated write that it is blamed on, and not by how reads work', () => {
   const playback = new HeadlessPlayback({ ...FRESH_SCENARIO, ...RETRIED_WRITE })
   const { findings } = playback.frameAt({ kind: 'time', at: millis(1000) }).safety

@@ -7,6 +7,7 @@ import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { affectsRule, listActiveBugs } from '#core/scenario/bugs/catalog.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
+import { findUnsafeSettingKeys } from '#core/simulation/model/unsafe-settings.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { type RunCapabilities, SIMULATION } from '#engine/client/run/capabilities.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -85,7 +86,11 @@ function findCaveat(id: ReasonId, frame: Frame, { areRulesKnown }: RunCapabiliti
     return t('This run breaks the rule ({bugs}). In correct Raft:', {
       bugs: formatList(bugs.map(({ label }) => label)),
     })
-  return doGuaranteesHold(frame)
-    ? null
+  if (doGuaranteesHold(frame)) return null
+  // A bug can be turned off before any server has acted on it.
+  const isRepaired =
+    frame.safety.brokenAssumption === null && findUnsafeSettingKeys(frame.settings, clocks).length === 0
+  return isRepaired
+    ? t('A bug or unsafe setting was on earlier, so Raft’s guarantees may fail. In correct Raft:')
     : t('This run has broken a rule or an assumption, so Raft’s guarantees may fail. In correct Raft:')
 }
