@@ -2,17 +2,14 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { millis, serverId } from '#core/base/ids.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import { DEFAULT_SCENARIO, describeOlderEngine, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
-import { listAbandonedScenarioVersions } from '#engine/client/run/edit-history.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import {
-  addIntervention,
-  redoEdit,
-  renameScenario,
+  listAbandonedScenarioVersions,
   restoreScenarioVersion,
-  undoEdit,
-} from '#services/actions/edit.ts'
+} from '#services/actions/abandoned-versions.ts'
+import { addIntervention, redoEdit, renameScenario, undoEdit } from '#services/actions/edit.ts'
 import { seekToTime } from '#services/actions/playback.ts'
 import {
   getOpenScenarioId,

@@ -3,8 +3,11 @@ import { useEffect, useState } from 'react'
 import { formatInterventionLabel } from '#content/narration/interventions.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
-import { listAbandonedScenarioVersions, type UndoEntry } from '#engine/client/run/edit-history.ts'
-import { restoreScenarioVersion } from '#services/actions/edit.ts'
+import type { UndoEntry } from '#engine/client/run/edit-history.ts'
+import {
+  listAbandonedScenarioVersions,
+  restoreScenarioVersion,
+} from '#services/actions/abandoned-versions.ts'
 import { downloadUnreadableRecords } from '#services/persistence/files.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { openSavedScenarioById } from '#services/persistence/open-scenario.ts'

@@ -12,8 +12,8 @@ import {
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { uiStore } from '../ui-state/ui-store.ts'
-import { toggleBreakpoint } from './breakpoints.ts'
-import { clearBreakpoints, resumePlayback, seekToEvent, seekToRuleEffect, seekToTime } from './playback.ts'
+import { seekToRuleEffect, toggleBreakpoint } from './breakpoints.ts'
+import { clearBreakpoints, resumePlayback, seekToEvent, seekToTime } from './playback.ts'
 
 stubAnimationFrames()
 

@@ -4,13 +4,13 @@ import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { buildInitialFrame } from '#engine/worker/testing/in-process-worker.ts'
+import { getNextServerId } from './cluster.ts'
 import {
   diffMembership,
-  getNextServerId,
   listLeadershipTransferTargets,
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
-} from './cluster.ts'
+} from './leader-requests.ts'
 
 const ids = (...all: number[]): ServerId[] => all.map(serverId)
 

@@ -15,7 +15,7 @@ import {
   type StoredPosition,
 } from '#core/simulation/history/position.ts'
 import { type Intervention, isInitialSettingsChange, type ScriptItem } from '#core/simulation/model/script.ts'
-import { applyEditOperation, type EditOperation, type UndoEntry } from '#engine/client/run/edit-history.ts'
+import { applyEditOperation, type EditOperation } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -153,16 +153,6 @@ function getReachedPosition(run: Run, frame: Frame): StoredPosition {
   // A long seek may never reach its target, so use the time that it has simulated so far.
   if (seekProgress !== null) return afterEventsAt(seekProgress.time)
   return positionAfterEdit
-}
-
-/** Restores a scenario version that later edits replaced (see `listAbandonedScenarioVersions`). Undoable. */
-export function restoreScenarioVersion(run: Run, version: UndoEntry): void {
-  const { name, script, steps } = version.scenario
-  run.withSettledFrame((frame) =>
-    editScenario(run, run.player.currentPosition(frame), version.after, (draft) => {
-      Object.assign(draft, { name, script, steps })
-    }),
-  )
 }
 
 /**

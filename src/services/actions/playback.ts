@@ -5,7 +5,6 @@
 
 import type { Micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import type { RuleId } from '#core/raft/model/rules.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { findAdjacentRest } from '#engine/client/run/find-rest.ts'
 import { prefersReducedMotion } from '#engine/client/run/frame-loop.ts'
@@ -224,35 +223,11 @@ export function seekToAdjacentEventOfKind(run: Run, target: JumpTarget, directio
   })
 }
 
-/**
- * Pauses and seeks to the next (1) or previous (−1) event in which a rule takes effect or is broken. Shows a
- * toast if there is none. The search ahead is bounded, so the toast says how far it got.
- */
-export function seekToRuleEffect(run: Run, rule: RuleId, direction: 1 | -1): Promise<void> {
-  pausePlayback(run)
-  return enqueueMove(run, async (from, isCancelled) => {
-    const response = await findEvent(run, { target: rule, from, direction }, isCancelled)
-    if (response === null) return
-    const { eventCount, searchedTo } = response
-    if (eventCount !== null) {
-      void run.player.seek({ kind: 'events', eventCount })
-      // Record which rule playback stopped for, and that a jump rather than a breakpoint stopped it.
-      run.state.setState({ ruleStop: { rule, event: eventCount - 1, isBreakpoint: false } })
-    } else if (direction === -1)
-      showToast(t(/* id: ruleNotEarlier */ 'This rule did not take effect earlier in this run.'))
-    else
-      showToast(
-        t('The search stopped at {time} ms without finding an event that triggers this rule.', {
-          time: formatWholeMillis(searchedTo),
-        }),
-      )
-  })
-}
-
-const formatWholeMillis = (time: Micros): string => (time / 1000).toFixed(0)
+/** Formats a time in µs as a number of milliseconds, without the unit. */
+export const formatWholeMillis = (time: Micros): string => (time / 1000).toFixed(0)
 
 /** Runs a search in the worker to its end. Returns `null` if it is cancelled or the worker fails. */
-async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancelled: IsCancelled) {
+export async function findEvent(run: Run, query: WorkerRequestParams['find'], isCancelled: IsCancelled) {
   for (;;) {
     const response = await run.request({ kind: 'find', ...query })
     if (response === null || isCancelled()) return null

@@ -6,7 +6,8 @@ import type { InFlightMessage } from '../cluster/network.ts'
 import { findGapOf } from '../observations/log-gaps.ts'
 import { findMinority } from '../observations/minorities.ts'
 import type { World } from '../world.ts'
-import { type MessageRecord, toMessageRecord } from './records.ts'
+import { toMessageRecord } from './message-records.ts'
+import type { MessageRecord } from './records.ts'
 
 /**
  * Summarizes a message that is being sent, including whether it is significant, which is predicted from the recipient's

@@ -8,18 +8,11 @@ import type { Fact, MessageLossReason, OutcomeFact } from '../model/facts.ts'
 import { findMinority } from '../observations/minorities.ts'
 import type { World } from '../world.ts'
 import { noteErasedMajority } from './erasures.ts'
+import { buildMessageOutcome, plannedMessageOutcome, toMessageRecord } from './message-records.ts'
 import { recordMessage } from './message-significance.ts'
 import { type ExecutedEvent, factImportance } from './notable-events.ts'
 import { findArrival, findLostRequest } from './outcomes.ts'
-import {
-  buildMessageOutcome,
-  type FactRecord,
-  type MessageOutcome,
-  plannedMessageOutcome,
-  RunRecords,
-  type ServerStatusChange,
-  toMessageRecord,
-} from './records.ts'
+import { type FactRecord, type MessageOutcome, RunRecords, type ServerStatusChange } from './records.ts'
 import { noteOutdatedSnapshot, noteRetryAfterDrop, noteStartOfTransfer } from './retries.ts'
 
 /**

@@ -119,19 +119,3 @@ function applyChange(edits: EditHistory, change: ScenarioChange): EditHistory {
     abandoned: [...abandoned, ...redoable.slice(0, 1)],
   }
 }
-
-/**
- * Lists the scenario versions that were lost by editing after an undo, newest first. Omits duplicates, and versions
- * whose script is a prefix of the current one.
- */
-export function listAbandonedScenarioVersions({
-  scenario,
-  abandoned,
-}: Pick<EditHistory, 'scenario' | 'abandoned'>): readonly UndoEntry[] {
-  // Without its closing bracket, a script's JSON is a prefix of the JSON of any script that extends it.
-  const scriptPrefix = ({ script }: Scenario) => JSON.stringify(script).slice(0, -1)
-  const versions = new Map(abandoned.toReversed().map((edit) => [scriptPrefix(edit.scenario), edit]))
-  return [...versions]
-    .filter(([script]) => !scriptPrefix(scenario).startsWith(script))
-    .map(([, edit]) => edit)
-}

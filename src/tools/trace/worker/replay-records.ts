@@ -5,13 +5,13 @@ import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import { MESSAGE_PROGRESS_AT_ARRIVAL } from '#core/simulation/cluster/message-progress.ts'
 import { type InFlightMessage, NO_LOSS_PLACE } from '#core/simulation/cluster/network.ts'
+import { toMessageRecord } from '#core/simulation/history/message-records.ts'
 import { factImportance } from '#core/simulation/history/notable-events.ts'
 import {
   type FactRecord,
   type MessageRecord,
   MIN_RETAINED_RUN_RECORDS,
   RunRecords,
-  toMessageRecord,
 } from '#core/simulation/history/records.ts'
 import type { RunRecordsSource } from '#engine/worker/record-sync.ts'
 import { deriveReplayFacts } from '../model/replay/facts.ts'

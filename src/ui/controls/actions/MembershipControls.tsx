@@ -6,13 +6,8 @@ import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { requestRedraw } from '#engine/client/run/frame-loop.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import {
-  addMembershipRequest,
-  addServerToCluster,
-  getNextServerId,
-  requestMembershipChange,
-  whyCannotChangeMembers,
-} from '#services/actions/cluster.ts'
+import { addMembershipRequest, addServerToCluster, getNextServerId } from '#services/actions/cluster.ts'
+import { requestMembershipChange, whyCannotChangeMembers } from '#services/actions/leader-requests.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../components/hooks/run-context.ts'

@@ -12,17 +12,19 @@ import {
   crashOrRestartServer,
   crashServerAndDropMessages,
   isServerIsolated,
-  listLeadershipTransferTargets,
   type MembershipRequest,
-  requestMembershipChange,
   toggleServerIsolation,
   triggerElectionTimeout,
-  whyCannotActAsLeader,
-  whyCannotChangeMembers,
-  whyCannotTransferLeadership,
   whyCannotTriggerElectionTimeout,
 } from '#services/actions/cluster.ts'
 import { addIntervention } from '#services/actions/edit.ts'
+import {
+  listLeadershipTransferTargets,
+  requestMembershipChange,
+  whyCannotActAsLeader,
+  whyCannotChangeMembers,
+  whyCannotTransferLeadership,
+} from '#services/actions/leader-requests.ts'
 import { openClientCommandInput } from '#services/selection/selection.ts'
 import { getShortcutHint } from '../../components/extensions/command-table.ts'
 import { listFeatureModules, type ServerAction } from '../../components/extensions/registry.ts'
