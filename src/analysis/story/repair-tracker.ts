@@ -28,6 +28,8 @@ export interface Repair {
   snapshotIndex?: number
   /** A repair is interrupted if its follower stops, loses touch with its leader or moves on to another term. */
   status: 'underWay' | 'complete' | 'interrupted'
+  /** Whether Auto speed tells every stage of it. `RepairPicker` decides that at its first beat. */
+  isExplained?: boolean
 }
 
 /** The repairs that one leader makes at about the same time, as after a partition has healed. */

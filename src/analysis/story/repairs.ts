@@ -68,8 +68,6 @@ const MAX_EXPLAINED_DELETIONS = 3
 
 /** Chooses the beats of repairs for the `main` level. It explains those that delete, and the first plain catch-up. */
 export class RepairPicker implements BeatPicker {
-  /** Whether Auto speed tells every stage of a repair. This is decided at its first beat, and never changes. */
-  private readonly isExplained = new WeakMap<Repair, boolean>()
   /** Set for good once a repair that deletes nothing is explained. */
   private hasExplainedCatchUp = false
   /** How many repairs that delete have been explained. Reset at each fault. */
@@ -82,8 +80,8 @@ export class RepairPicker implements BeatPicker {
     const isInstallation = (next: Beat) => findRecord(next.facts, 'SnapshotInstalled')
     if (topic === 'snapshotSent' && !hindsight.listAhead(SNAPSHOT_ROUNDS).some(isInstallation)) return null
     if (repair === undefined) return beat
-    if (!this.isExplained.has(repair)) this.recordChoice(repair, this.isWorthExplaining(repair, hindsight))
-    if (this.isExplained.get(repair)) return beat
+    if (repair.isExplained === undefined) this.recordChoice(repair, this.isWorthExplaining(repair, hindsight))
+    if (repair.isExplained) return beat
     // Of any other repair, the user sees only a change of role, a deletion and the end.
     if (stage === 'stepDown' || stage === 'delete') return beat
     const summary = stage === 'copy' ? summarizeRepair(facts) : listRoleChange(facts)[0]
@@ -98,7 +96,7 @@ export class RepairPicker implements BeatPicker {
   }
 
   private recordChoice(repair: Repair, isExplained: boolean): void {
-    this.isExplained.set(repair, isExplained)
+    repair.isExplained = isExplained
     if (!isExplained) return
     if (repair.deletes) this.explainedDeletions++
     else this.hasExplainedCatchUp = true

@@ -27,6 +27,7 @@ import {
   joinBeats,
   type StoryOptions,
 } from './beat.ts'
+import { checkpoint, saveContents } from './checkpoint.ts'
 import { CommandStages } from './command-stages.ts'
 import { CommandPicker, isUserBeat } from './commands.ts'
 import { compareCursors } from './cursor.ts'
@@ -54,7 +55,7 @@ const ROUND_LATENCIES = 7 / 6
 /** How many beats a long run keeps. */
 const MIN_RETAINED_BEATS = 30_000
 
-/** The beats of one run. Call `extend` as its records come in, and start a new story after an edit. */
+/** The beats of one run. Call `extend` as its records come in. After an edit, go back to a `checkpoint`. */
 export class Story {
   readonly options: StoryOptions
   /** In the order of their positions. Only those before `finalEventCount` are final. */
@@ -123,12 +124,37 @@ export class Story {
     if (this.beats.length > 2 * MIN_RETAINED_BEATS) this.beats.splice(0, MIN_RETAINED_BEATS)
     this.messages = source.messages
     for (const event of groupByEvent(source, this.nextEvent)) {
+      if (event.event >= source.knownEventCount) break
       this.addStagesBefore(event.event - HORIZON_EVENTS)
       this.readEvent(event)
     }
     this.addStagesBefore(source.knownEventCount - HORIZON_EVENTS)
     this.assignLevelsBefore(source.knownEventCount - 2 * HORIZON_EVENTS)
     this.finalEventCount = finalEventCount
+  }
+
+  /**
+   * Returns a function that makes the story forget what it reads from now on. A weak map cannot be restored, so one may
+   * hold only what reading a record again would overwrite.
+   */
+  checkpoint(): () => void {
+    // Records, settings and the beats that have a level are many or shared, and none of them is ever changed.
+    const shared: object[] = [
+      this.messages,
+      this.beats,
+      this.options,
+      this.settingsAtStage,
+      this.settingsAtLevel,
+    ]
+    const restoreFields = checkpoint(
+      this,
+      (value) => 'fact' in value || 'serial' in value || shared.includes(value),
+    )
+    const restoreBeats = saveContents(this.beats)
+    return () => {
+      restoreFields()
+      restoreBeats()
+    }
   }
 
   private readEvent(event: RecordedEvent): void {

@@ -6,11 +6,11 @@ import { findEpisodes } from '#analysis/episodes/find-episodes.ts'
 import type { Beat } from '#analysis/story/beat.ts'
 import { compareCursors } from '#analysis/story/cursor.ts'
 import { HORIZON_EVENTS } from '#analysis/story/look-ahead.ts'
-import type { Story } from '#analysis/story/story.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import type { Micros } from '#core/base/ids.ts'
 import type { RunPosition } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import type { PlaybackSchedule } from '#engine/client/schedule/schedule.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPlayingOn, pausePlayback, seekToViewingTime } from './playback.ts'
 
@@ -21,8 +21,11 @@ const SETTLE_MS = 5000
 /** A replay that would take longer than this is sped up. */
 const MAX_REPLAY_MS = 90_000
 
-/** The episodes of each story, and the last beat that they cover. An edit replaces the story. */
-const episodesByStory = new WeakMap<Story, { readonly last: Beat; readonly episodes: readonly Episode[] }>()
+/** The episodes of each schedule's story, and the last beat that they cover. An edit replaces the schedule. */
+const episodesBySchedule = new WeakMap<
+  PlaybackSchedule,
+  { readonly last: Beat; readonly episodes: readonly Episode[] }
+>()
 const NO_EPISODES: readonly Episode[] = []
 
 /**
@@ -30,7 +33,8 @@ const NO_EPISODES: readonly Episode[] = []
  * returned until it reaches another beat, or the run is edited.
  */
 export function listEpisodes({ player, records }: Run): readonly Episode[] {
-  const { story } = player.schedule
+  const { schedule } = player
+  const { story } = schedule
   const shown = player.getMoment()?.position
   // The records end with a whole event, whose later stages may be yet to come.
   const isInLastEvent = shown?.stage !== undefined && shown.eventCount === records.endEvent
@@ -38,13 +42,13 @@ export function listEpisodes({ player, records }: Run): readonly Episode[] {
     isInLastEvent ? compareCursors(position, shown) <= 0 : position.eventCount <= records.endEvent,
   )
   const last = story.beats[count - 1]
-  const known = episodesByStory.get(story)
+  const known = episodesBySchedule.get(schedule)
   if (last === undefined || (known && compareCursors(last.position, known.last.position) <= 0))
     return known?.episodes ?? NO_EPISODES
   // The story of a long run keeps beats whose records have been evicted.
   const beats = story.beats.slice(0, count).filter(({ event }) => event >= records.completeFromEvent)
   const episodes = findEpisodes(story, records.messages, beats)
-  episodesByStory.set(story, { last, episodes })
+  episodesBySchedule.set(schedule, { last, episodes })
   return episodes
 }
 

@@ -64,11 +64,10 @@ export class RunRecordsCache extends CopiedRecords {
    * such as the timeline's, must then be rebuilt.
    */
   rewriteCount = 0
-  /**
-   * Incremented when the records from some event on are discarded, as after an edit. The playback schedule must then
-   * be rebuilt.
-   */
-  truncationCount = 0
+  /** The event from which records were last discarded, as after an edit. It is a new object each time. */
+  truncation = { event: -Infinity }
+  /** See `takeFirstRewrittenEvent`. */
+  private firstRewrittenEvent = Infinity
   /** The sequence number of the last `RunRecordsDelta` received from the worker. */
   private deltaNumber = 0
   /** The latest result of `getRecordsUpTo`. It is reused until the arguments or the `version` in its key change. */
@@ -83,13 +82,27 @@ export class RunRecordsCache extends CopiedRecords {
   applyDelta(delta: RunRecordsDelta): void {
     const isTruncating = this.isTruncatedBy(delta)
     if (isTruncating || delta.changed.length > 0) this.rewriteCount++
-    if (isTruncating) this.truncationCount++
+    if (isTruncating) this.truncation = { event: delta.firstEvent }
+    const { completeFromEvent } = this.withLookAhead
     this.withLookAhead.update(delta)
+    const hasEvicted = this.withLookAhead.completeFromEvent > completeFromEvent
+    this.firstRewrittenEvent = Math.min(
+      hasEvicted ? -Infinity : this.firstRewrittenEvent,
+      delta.firstEvent,
+      ...delta.changed.map(({ event }) => event),
+    )
     this.copyReachedRecords(delta)
     this.deltaNumber = delta.number
     this.knownEventCount = delta.isLast ? Infinity : delta.endEvent
     this.simulatedTo = delta.simulatedTo
     this.version++
+  }
+
+  /** Returns the first event whose records have been added, changed, discarded or evicted since the last call. */
+  takeFirstRewrittenEvent(): number {
+    const event = this.firstRewrittenEvent
+    this.firstRewrittenEvent = Infinity
+    return event
   }
 
   /** Whether a delta replaces records that the page has, or continues a run that had ended. An edit can do either. */

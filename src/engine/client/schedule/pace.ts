@@ -145,13 +145,11 @@ export class Pace {
 
   /** Returns the stretches that follow if nothing more happens. The last one never ends. */
   forecast(): Stretch[] {
-    const copy = new Pace(this.settings, this.outlined, this.constantRate)
-    for (const [rate, until] of this.rateLimits) copy.rateLimits.set(rate, until)
-    copy.openingEndsAt = this.openingEndsAt
-    copy.at = this.at
-    copy.rate = this.rate
-    copy.nextRiseAt = this.nextRiseAt
-    return copy.advanceTo(Infinity)
+    return this.copy().advanceTo(Infinity)
+  }
+
+  copy(): Pace {
+    return Object.assign(new Pace(this.settings), this, { rateLimits: new Map(this.rateLimits) })
   }
 
   private dropExpiredLimits(): void {

@@ -43,8 +43,8 @@ export class ScheduleBuilder {
   readonly beats: TimedBeat[] = []
   /** The segments in order. Outside `extend`, the last is travel that never ends, so every viewing time has one. */
   readonly segments: Segment[] = []
-  /** The viewing time of each fact that belongs to the second or a later stage of its event. Set as that stage is timed. */
-  readonly laterStageMs = new WeakMap<Fact, number>()
+  /** The viewing time of each fact that belongs to the second or a later stage of its event, in the order of the events. */
+  private readonly laterStages: { readonly event: number; readonly fact: Fact; readonly ms: number }[] = []
   /** How many of the `segments` are final. The others are a forecast, which each `extend` replaces. */
   private finalSegmentCount = 0
   /** The index of the first event that has not been timed. Each `extend` raises it to the story's `finalEventCount`. */
@@ -82,6 +82,27 @@ export class ScheduleBuilder {
     this.mergeOldSegments()
     this.finalSegmentCount = this.segments.length
     this.addTravel(this.pace.forecast())
+  }
+
+  /** Returns a builder that goes on from here by itself, with the same story. */
+  copy(): ScheduleBuilder {
+    const beats = [...this.beats]
+    // Only the latest beat can still change.
+    beats.push(...beats.splice(-1).map((beat) => ({ ...beat })))
+    return Object.assign(Object.create(ScheduleBuilder.prototype), this, {
+      beats,
+      segments: [...this.segments],
+      laterStages: [...this.laterStages],
+      postponed: [...this.postponed],
+      pace: this.pace.copy(),
+    })
+  }
+
+  /** Returns the viewing time of an event's fact, unless it belongs to the first stage. */
+  findLaterStageMs(event: number, fact: Fact): number | undefined {
+    const countBefore = (end: number) => countLeadingMatches(this.laterStages, (other) => other.event < end)
+    const ofEvent = this.laterStages.slice(countBefore(event), countBefore(event + 1))
+    return ofEvent.findLast((other) => other.fact === fact)?.ms
   }
 
   private timeNewEvents(source: StorySource): void {
@@ -191,7 +212,8 @@ export class ScheduleBuilder {
   }
 
   private recordLaterStage({ facts }: Beat, { eventCount }: Cursor): void {
-    for (const { event, fact } of facts) if (event === eventCount - 1) this.laterStageMs.set(fact, this.endMs)
+    for (const { event, fact } of facts)
+      if (event === eventCount - 1) this.laterStages.push({ event, fact, ms: this.endMs })
   }
 
   /** Turns the picture to a beat at its first change, adds its caption at the last, and holds after each as needed. */
@@ -277,13 +299,17 @@ export class ScheduleBuilder {
    * dropping their beats. Recent positions keep their viewing times.
    */
   private mergeOldSegments(): void {
-    const { segments, beats } = this
+    const { segments, beats, laterStages } = this
     if (segments.length < 2 * MIN_RETAINED_SEGMENTS) return
     const oldSegmentCount = segments.length - MIN_RETAINED_SEGMENTS
     const { at, startMs } = segments[oldSegmentCount] as Segment
     const oldBeatCount = countLeadingMatches(beats, ({ viewingMs }) => viewingMs < startMs)
     segments.splice(0, oldSegmentCount, { ...cursorAt(0), rate: at / startMs, startMs: 0, isHold: false })
     beats.splice(0, oldBeatCount)
+    laterStages.splice(
+      0,
+      countLeadingMatches(laterStages, ({ ms }) => ms < startMs),
+    )
   }
 }
 

@@ -73,6 +73,13 @@ export class PlaybackSchedule {
     this.builder.extend(source)
   }
 
+  /** Returns a schedule that can be extended without changing this one. The two share their story. */
+  copy(): PlaybackSchedule {
+    const builder = this.builder.copy()
+    const { beats, segments } = builder
+    return Object.assign(Object.create(PlaybackSchedule.prototype), this, { builder, beats, segments })
+  }
+
   /** Returns how many of the `beats` have had their caption at a position. */
   countBeatsUpTo(position: Cursor): number {
     return countLeadingMatches(this.beats, (beat) => compareCursors(beat.position, position) <= 0)
@@ -120,7 +127,7 @@ export class PlaybackSchedule {
   /** Returns the viewing time at which an event, or one of its facts, happens. Any hold for it starts then. */
   viewingTimeOfEvent({ event, at, fact }: TimedEvent & { readonly fact?: Fact }): number {
     const [earliestStage] = INNER_STAGES
-    const laterStageMs = fact && this.builder.laterStageMs.get(fact)
+    const laterStageMs = fact && this.builder.findLaterStageMs(event, fact)
     return laterStageMs ?? this.findArrivalMs({ at, eventCount: event + 1, stage: earliestStage })
   }
 
