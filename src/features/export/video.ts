@@ -4,6 +4,7 @@
 
 import type { Micros } from '#core/base/ids.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
+import { fetchMoment } from '#engine/client/run/fetch-moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Box } from '#ui/pictures/common/geometry.ts'
@@ -79,7 +80,7 @@ export async function renderVideo(
     let previousMoment: PlaybackMoment | undefined
     for (let i = 0; i < frameCount; i++) {
       const viewingMs = getViewingTimeInVideo(options, getSchedule(), i / frameRate)
-      const moment = await run.momentAt(viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
+      const moment = await fetchMoment(run, viewingMs, getSchedule, EXPORT_LOG_WINDOW, previousMoment)
       if (moment === null) throw new Error('the simulation does not answer')
       previousMoment = moment
       const caption = hasCaptions ? getExportCaption(run, moment) : null

@@ -1,3 +1,4 @@
+import type { Scenario } from '#core/scenario/scenario.ts'
 import type { EditHistory, UndoEntry } from '#engine/client/run/edit-history.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { editScenario } from './edit.ts'

@@ -8,6 +8,7 @@ import { InProcessSimulationWorker } from '../../worker/testing/in-process-worke
 import { listRecentFacts, type PlaybackMoment } from '../playback/moment.ts'
 import { TRANSITION_MS } from '../schedule/holds.ts'
 import { HeadlessPlayback } from '../schedule/testing/play-moments.ts'
+import { fetchMoment } from './fetch-moment.ts'
 import { Run } from './run.ts'
 import { runStubbedAnimationFrames, stubAnimationFrames } from './testing/animation-frames.ts'
 
@@ -93,7 +94,10 @@ test.for(
     const [scrubbed, exported] = [await open(scenario, false), await open(scenario, false)]
     for (const [ms, moment] of [...played].filter((_, i) => i % 9 === 0).reverse()) {
       void scrubbed.player.seek({ schedule: scrubbed.player.schedule, viewingMs: ms })
-      const fetched = exported.momentAt(ms, () => exported.player.schedule, { first: 'head', columns: 10 })
+      const fetched = fetchMoment(exported, ms, () => exported.player.schedule, {
+        first: 'head',
+        columns: 10,
+      })
       await respond()
       expect(summarize(momentOf(scrubbed))).toEqual(moment)
       expect(summarize((await fetched) ?? expect.unreachable())).toEqual(moment)
