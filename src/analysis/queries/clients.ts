@@ -1,6 +1,7 @@
 // Finds the user's commands that have had no reply, so that the page can point them out and offer to retry them. If the
 // user retries, a second operation has the same command. A client's operations have rising `serial` numbers.
 
+import { group } from 'd3-array'
 import { dequal } from 'dequal'
 import type { ClientId, Micros } from '#core/base/ids.ts'
 import { isKeyValueCommand, isRetryOf, type KeyValueCommand } from '#core/raft/model/commands.ts'
@@ -66,8 +67,14 @@ export const listUserOperations = ([client]: Clients): ClientOperation[] =>
  */
 export function listUnansweredCommands(clients: Clients): ClientOperation[] {
   const operations = listUserOperations(clients)
-  const isRetry = (operation: ClientOperation) => operations.some((earlier) => isRetryOf(operation, earlier))
-  const wasRetried = (operation: ClientOperation) => operations.some((later) => isRetryOf(later, operation))
+  // Comparing every pair would be slow, since many commands can be pending.
+  const getValue = ({ command }: ClientOperation) => ('value' in command ? command.value : null)
+  const byValue = group(operations, getValue)
+  const listSimilar = (operation: ClientOperation) => byValue.get(getValue(operation)) ?? []
+  const isRetry = (operation: ClientOperation) =>
+    listSimilar(operation).some((earlier) => isRetryOf(operation, earlier))
+  const wasRetried = (operation: ClientOperation) =>
+    listSimilar(operation).some((later) => isRetryOf(later, operation))
   const newCommandEventIndexes = operations
     .filter((operation) => !isRetry(operation))
     .map(({ issuedIn }) => issuedIn)

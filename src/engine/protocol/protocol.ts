@@ -73,8 +73,11 @@ export interface FrameSource {
 
 /** The requests that the simulation worker answers. `load` must be sent first. */
 export interface SimulationWorkerApi extends FrameSource {
-  /** Replaces the scenario, keeping the simulated events that are still valid. `epoch` is its revision number. */
-  load(request: { scenario: Scenario; epoch: number }): { epoch: number }
+  /**
+   * Replaces the scenario, keeping the simulated events that are still valid. `epoch` is its revision number.
+   * Its script follows the first `keptItemCount` items of the previous one, which need not be sent again.
+   */
+  load(request: { scenario: Scenario; epoch: number; keptItemCount?: number }): { epoch: number }
   /**
    * Computes the hash of the simulation state at a position. Returns `'later'` if it ran out of time; repeat
    * the request to continue.

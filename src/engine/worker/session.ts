@@ -73,7 +73,9 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
     this.clock = clock
   }
 
-  load({ scenario, epoch }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
+  load({ scenario: sent, epoch, keptItemCount = 0 }: WorkerRequestParams['load']): WorkerResponseMap['load'] {
+    const keptItems = this.scenario?.script.slice(0, keptItemCount) ?? []
+    const scenario = { ...sent, script: [...keptItems, ...sent.script] }
     if (this.history !== null && this.scenario !== null && hasSameStart(this.scenario, scenario)) {
       this.history.replaceScript(scenario)
       const keptEventCount = this.history.simulatedCount

@@ -21,34 +21,45 @@ const SETTLE_MS = 5000
 /** A replay that would take longer than this is sped up. */
 const MAX_REPLAY_MS = 90_000
 
-/** The episodes of each schedule's story, and the last beat that they cover. An edit replaces the schedule. */
-const episodesBySchedule = new WeakMap<
-  PlaybackSchedule,
-  { readonly last: Beat; readonly episodes: readonly Episode[] }
->()
+/** The share of the records by which the episodes may lag, where that is allowed. */
+const MAX_LAG_SHARE = 0.02
 const NO_EPISODES: readonly Episode[] = []
+
+/** A run's latest episodes, with the schedule, the last beat and the end of the records that they were found for. */
+const knownEpisodes = new WeakMap<
+  Run,
+  { schedule: PlaybackSchedule; last: Beat; endEvent: number; episodes: readonly Episode[] }
+>()
 
 /**
  * Lists the episodes of the beats that playback has reached, even if it has been rewound since. The same array is
  * returned until it reaches another beat, or the run is edited.
+ * @param mayLag Whether a slightly older list will do. Finding the episodes reads the whole run, so doing that less often
+ * as the run grows keeps the average cost of a click level.
  */
-export function listEpisodes({ player, records }: Run): readonly Episode[] {
+export function listEpisodes(run: Run, mayLag = false): readonly Episode[] {
+  const { player, records } = run
+  const { endEvent, completeFromEvent } = records
+  const latest = knownEpisodes.get(run)
+  const maxLag = mayLag ? MAX_LAG_SHARE * (endEvent - completeFromEvent) : 0
+  if (latest && Math.abs(endEvent - latest.endEvent) < maxLag) return latest.episodes
   const { schedule } = player
   const { story } = schedule
   const shown = player.getMoment()?.position
   // The records end with a whole event, whose later stages may be yet to come.
-  const isInLastEvent = shown?.stage !== undefined && shown.eventCount === records.endEvent
+  const isInLastEvent = shown?.stage !== undefined && shown.eventCount === endEvent
   const count = countLeadingMatches(story.beats, ({ position }) =>
-    isInLastEvent ? compareCursors(position, shown) <= 0 : position.eventCount <= records.endEvent,
+    isInLastEvent ? compareCursors(position, shown) <= 0 : position.eventCount <= endEvent,
   )
   const last = story.beats[count - 1]
-  const known = episodesBySchedule.get(schedule)
+  // An edit replaces the schedule.
+  const known = latest?.schedule === schedule ? latest : undefined
   if (last === undefined || (known && compareCursors(last.position, known.last.position) <= 0))
     return known?.episodes ?? NO_EPISODES
   // The story of a long run keeps beats whose records have been evicted.
-  const beats = story.beats.slice(0, count).filter(({ event }) => event >= records.completeFromEvent)
+  const beats = story.beats.slice(0, count).filter(({ event }) => event >= completeFromEvent)
   const episodes = findEpisodes(story, records.messages, beats)
-  episodesBySchedule.set(schedule, { last, episodes })
+  knownEpisodes.set(run, { schedule, last, endEvent, episodes })
   return episodes
 }
 
@@ -56,14 +67,18 @@ export function listEpisodes({ player, records }: Run): readonly Episode[] {
  * Returns the latest log repair that playback has shown by `frame`. It is `null` if there is none, and while a repair
  * is under way.
  */
-export function findRepairToReplay(run: Run, frame: Frame): Pick<Episode, 'start' | 'end'> | null {
+export function findRepairToReplay(
+  run: Run,
+  frame: Frame,
+  episodes = listEpisodes(run),
+): Pick<Episode, 'start' | 'end'> | null {
   const hasHappened = ({ event }: Episode['start']) => event < frame.eventCount
-  const repair = listEpisodes(run).findLast(({ kind, start }) => kind === 'repair' && hasHappened(start))
+  const repair = episodes.findLast(({ kind, start }) => kind === 'repair' && hasHappened(start))
   if (repair === undefined) return null
   // An episode has only the repairs that have begun, but the story knows what is coming.
-  const isComing = (beat: Beat) =>
-    beat.position.eventCount > frame.eventCount && beat.event < frame.eventCount + HORIZON_EVENTS
-  if (run.player.schedule.story.beats.some((beat) => beat.topic === 'erasure' && isComing(beat))) return null
+  const coming = run.player.schedule.story.listBeatsFrom(frame.eventCount)
+  if (coming.some(({ topic, event }) => topic === 'erasure' && event < frame.eventCount + HORIZON_EVENTS))
+    return null
   const { start, end, isComplete } = repair
   // A repair that has been cut short never completes. A working leader would have gone on within an election timeout.
   const isOver = isComplete || frame.lastEventAt > end.at + frame.settings.electionTimeoutMax

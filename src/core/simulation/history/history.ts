@@ -485,7 +485,9 @@ export class SimulationHistory<Violation, Finding extends NonFatalFindingBase = 
       this.simulatedTo = world.now
       this.checkLastEvent()
     }
-    if (this.keyframes.isDue(world, isNew))
+    // The user's next action replays from the latest keyframe, so save one at the end of the script.
+    const endsScript = this.interventionEvents[world.setup.script.length - 1] === world.event
+    if (this.keyframes.isDue(world, isNew && !endsScript))
       this.keyframes.add(isNew ? this.createCheckedKeyframe() : this.createKeyframe())
     return true
   }

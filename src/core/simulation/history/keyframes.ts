@@ -54,12 +54,15 @@ export class KeyframeStore {
     this.maxBytes = maxBytes
   }
 
-  /** Whether enough events have passed to add another keyframe. `isFirstPass` is false during a replay. */
-  isDue(world: World, isFirstPass: boolean): boolean {
+  /**
+   * Whether enough events have passed to add another keyframe.
+   * @param isSpread Whether it is one of those that the first pass spreads evenly over the run.
+   */
+  isDue(world: World, isSpread: boolean): boolean {
     const eventsSinceLatest = world.eventCount - this.lastKeyframeEventCount
     if (eventsSinceLatest < MIN_EVENTS_BETWEEN_KEYFRAMES) return false
     if (eventsSinceLatest * MAX_COPIED_MESSAGES_PER_EVENT < world.countUndeliveredMessages()) return false
-    if (!isFirstPass) return true
+    if (!isSpread) return true
     // Spread as many keyframes as the budget holds evenly over the run. For example, if 10 keyframes fill half of the
     // budget, it holds 20, so a run of 100,000 events gets one every 5,000.
     const keyframesInBudget = (this.firstPass.length * this.maxBytes) / this.firstPassBytes
@@ -131,12 +134,12 @@ export class KeyframeStore {
     this.pinned.clear()
   }
 
-  /** Discards about half of the first pass's keyframes, by doubling their average spacing. Keeps the initial one. */
+  /** Discards about half of the first pass's keyframes, by doubling their average spacing. Keeps the initial and the latest one. */
   private thin(): void {
     const spacing = (2 * this.lastKeyframeEventCount) / this.firstPass.length
     let lastKeptAt = -Infinity
     this.filterFirstPass(({ state: { eventCount } }) => {
-      if (eventCount - lastKeptAt < spacing) return false
+      if (eventCount - lastKeptAt < spacing && eventCount < this.lastKeyframeEventCount) return false
       lastKeptAt = eventCount
       return true
     })

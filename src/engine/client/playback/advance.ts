@@ -27,8 +27,30 @@ interface Advance {
   readonly passed?: { readonly viewingMs: number; readonly at: number }
 }
 
+/** The most real time that edits may hold up a constant speed, however fast the user clicks. */
+const MAX_LAG_MS = 100
+
 /** Moves playback on by `elapsedMs` of real time. */
 export function advance(state: PlayerState, elapsedMs: number, context: PlaybackContext): Advance {
+  const { request } = state
+  const keepsLag = isAtConstantSpeed(state, context)
+  if (keepsLag && request?.purpose === 'edit')
+    return { state: { ...state, lagMs: Math.min(MAX_LAG_MS, state.lagMs + elapsedMs) } }
+  if (state.lagMs === 0) return advanceBy(state, elapsedMs, context)
+  const advanced = advanceBy(state, keepsLag ? elapsedMs + state.lagMs : elapsedMs, context)
+  // An edit cancels the request for a frame, so the lag lasts until that has been shown.
+  const isMakingUp = keepsLag && advanced.state.request?.purpose === 'playback'
+  return isMakingUp ? advanced : { ...advanced, state: { ...advanced.state, lagMs: 0 } }
+}
+
+/** See `Player.isLagging`. */
+export const isLagging = (state: PlayerState, context: PlaybackContext): boolean =>
+  state.lagMs === MAX_LAG_MS && isAtConstantSpeed(state, context)
+
+const isAtConstantSpeed = ({ intent, shown }: PlayerState, { isFrozen }: PlaybackContext): boolean =>
+  intent.kind === 'playing' && !isFrozen && shown?.schedule.telling.rate !== undefined
+
+function advanceBy(state: PlayerState, elapsedMs: number, context: PlaybackContext): Advance {
   const { shown, intent } = state
   if (shown === null) return { state }
   if (intent.kind === 'finishing') return { state: finishEvent(state, shown, elapsedMs, context) }

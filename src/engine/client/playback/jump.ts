@@ -45,7 +45,7 @@ function finishJump(
   context: PlaybackContext,
 ): PlayerState {
   const { limit, intent } = state
-  const landed = { ...state, shown, request: null, standstill: null }
+  const landed = { ...state, shown, request: null, standstill: null, lagMs: 0 }
   const paused = { ...landed, intent: { kind: 'paused' } } as const
   // The user may have pressed Play since playback arrived.
   const beforeLimit = purpose === 'arrival' && intent.kind !== 'playing' ? paused : landed

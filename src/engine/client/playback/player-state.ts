@@ -29,6 +29,8 @@ export interface PlayerState {
   readonly request: FrameRequest | null
   /** Set when an action with a beat is shown during playback, and cleared by any other jump. */
   readonly standstill: Standstill | null
+  /** The real time in ms that a constant speed has lost while it waited for edits. Its next move makes up for that. */
+  readonly lagMs: number
 }
 
 /** A player that plays as soon as it has a frame. */
@@ -38,6 +40,7 @@ export const INITIAL_PLAYER_STATE: PlayerState = {
   limit: null,
   request: null,
   standstill: null,
+  lagMs: 0,
 }
 
 /** What playback is doing. */

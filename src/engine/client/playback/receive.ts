@@ -47,7 +47,7 @@ export function receive(
   const isWrongFrame = frame.breakpoint ? isFramePast(frame, cursor) : !isFrameAt(frame, cursor)
   if (isWrongFrame) return { ...state, request: { ...request, position: toSeekPosition(cursor) } }
   if (request.purpose === 'playback' && isViewingTime(place))
-    return receivePlayback({ ...state, request: null }, frame, place, context)
+    return receivePlayback({ ...state, request: null, lagMs: 0 }, frame, place, context)
   return receiveJump(state, request, place, frame, context)
 }
 

@@ -44,10 +44,10 @@ async function open() {
 
 test('overlapping calls get their frames, and no record is sent twice', async () => {
   const { run, finish } = await open()
-  const { truncationCount } = run.records
+  const { truncation } = run.records
   const frames = await finish(Promise.all([20_000, 25_000].map((ms) => run.frameAt(at(ms), WINDOW))))
   expect(frames.map((frame) => frame?.time)).toEqual([millis(20_000), millis(25_000)])
-  expect(run.records.truncationCount).toBe(truncationCount)
+  expect(run.records.truncation).toBe(truncation)
 })
 
 test('a seek and calls that aim far apart all arrive', { tags: 'slow' }, async () => {

@@ -8,7 +8,7 @@ import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import { type RunPosition, type StoredPosition, toRunPosition } from '#core/simulation/history/position.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { Frame, LogWindow } from '../../protocol/protocol.ts'
-import { advance, keepUp } from '../playback/advance.ts'
+import { advance, isLagging, keepUp } from '../playback/advance.ts'
 import * as commands from '../playback/commands.ts'
 import {
   completeInstant,
@@ -260,6 +260,11 @@ export class Player {
   /** Whether a jump is under way. A follower's do not count, because it only ever catches up with its leader. */
   isSeeking(): boolean {
     return isJump(this.state.request) && !this.isFollowing()
+  }
+
+  /** Whether edits have held up a constant speed for so long that the next must wait for time to move on. */
+  isLagging(): boolean {
+    return isLagging(this.state, this.context)
   }
 
   /** Whether this run follows another. Its frame then lags behind a seek that has resolved. */

@@ -12,11 +12,8 @@ import {
   type WorkerResponseMap,
 } from '../../protocol/protocol.ts'
 import { trackWork } from '../pending-work.ts'
-import { createPlaybackMoment, type PlaybackMoment } from '../playback/moment.ts'
 import { findArrivingMessage, getFrameAfterStage } from '../playback/partial-frame.ts'
 import { RunRecordsCache } from '../playback/record-cache.ts'
-import { isFrameAt, toSeekPosition } from '../schedule/frame-position.ts'
-import type { PlaybackSchedule } from '../schedule/schedule.ts'
 import {
   type FrameSourcePort,
   SimulationWorkerClient,
@@ -41,6 +38,8 @@ export class Run {
    * some runs keep them, such as the variant in a comparison.
    */
   keepsLaterInterventions = false
+  /** Called by `dropQueuedActions`, so that the user can be told, and other actions that wait can be dropped too. */
+  onDropQueuedActions: ((wereAny: boolean) => void) | null = null
   readonly capabilities: RunCapabilities
   private client: SimulationWorkerClient | null = null
   /** What `start` was given, or `null` while the run is not started. */
@@ -55,10 +54,12 @@ export class Run {
     const store = createErrorIsolatingStore(createInitialRunState(scenario))
     this.state = store
     this.player = new Player(store, this)
-    this.state.subscribe(() => {
+    const checkQueue = () => {
       // Wait for a microtask, so that all subscribers have seen this frame before an action replaces it.
-      if (this.queuedActions.length > 0) queueMicrotask(() => this.runQueuedActions())
-    })
+      if (this.hasQueuedActions()) queueMicrotask(() => this.runQueuedActions())
+    }
+    this.state.subscribe(checkQueue)
+    this.player.onTick(checkQueue)
   }
 
   /** Starts the simulation. `makePort` creates the worker, and is called again on `restart`. */
@@ -123,9 +124,7 @@ export class Run {
       // The worker already has the trace, which cannot be edited. There is nothing to send, and only one revision.
       this.epoch = RECORDED_TRACE_EPOCH
     } else if (client !== null) {
-      this.epoch++
-      // Failures are reported through `status`.
-      client.request({ kind: 'load', scenario, epoch: this.epoch }).catch(() => undefined)
+      client.load(scenario, ++this.epoch)
     }
     return this.player.load(target, purpose, { client, epoch: this.epoch, script: scenario.script })
   }
@@ -162,13 +161,15 @@ export class Run {
 
   /** Discards the waiting actions. Call it when the position that they wait for will not be reached. */
   dropQueuedActions(): void {
+    this.onDropQueuedActions?.(this.hasQueuedActions())
     this.queuedActions = []
   }
 
-  /** Returns the displayed frame, or `null` if an edit or a seek is about to replace it. */
+  /** Returns the displayed frame, or `null` if an edit or a seek is about to replace it, or time must move on first. */
   private getSettledFrame(): Frame | null {
     const { frame, stage } = this.state.getState()
     if (frame === null || !this.isCurrentFrame(frame) || this.player.isSeeking()) return null
+    if (this.player.isLagging()) return null
     // Once a server is seen to decide, its event finishes before any action.
     return findArrivingMessage(frame, stage) === null ? frame : getFrameAfterStage(frame, stage)
   }
@@ -236,37 +237,9 @@ export class Run {
     this.state.setState({})
   }
 
-  /**
-   * Fetches everything that is needed to draw the picture `viewingMs` into playback, without displaying it.
-   * Resolves to `null` if a request fails or the scenario is edited in the meantime.
-   * @param getSchedule Returns the schedule in which `viewingMs` counts, extended with the latest records.
-   * @param previous The result of an earlier call with the same window, whose frame is reused if it still applies.
-   */
-  async momentAt(
-    viewingMs: number,
-    getSchedule: () => PlaybackSchedule,
-    window: LogWindow,
-    previous?: PlaybackMoment,
-  ): Promise<PlaybackMoment | null> {
-    let frame = previous?.wholeFrame ?? null
-    // The schedule maps `viewingMs` to a position, but only guesses beyond the records that it has. Each frame brings
-    // more records, which can reveal a pause on the way. Fetch until the frame matches the schedule's position.
-    for (;;) {
-      const { records } = this
-      const schedule = getSchedule()
-      const position = schedule.positionAt(viewingMs)
-      if (frame !== null && isFrameAt(frame, position)) {
-        // Simulated time stops once the run has ended.
-        const now = frame.end === null ? position.at : frame.end.at
-        return createPlaybackMoment({ frame, now, viewingMs, records, schedule })
-      }
-      frame = await this.frameAt(toSeekPosition(position), window)
-      if (frame === null) return null
-    }
-  }
-
   /** Terminates the worker and stops playback permanently. */
   close(): void {
+    this.dropQueuedActions()
     this.client?.stop()
     this.makePort = null
     this.player.stop()

@@ -1,4 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { type EncodedWorkerResponse, WorkerResponseDecoder } from '../../protocol/encoding.ts'
 import type {
   WorkerRequest,
@@ -28,6 +29,8 @@ export class SimulationWorkerClient {
   private timeoutMs: number
   /** The functions that start the tasks of `withFrameLock`, oldest first. The oldest is running. */
   private readonly frameTasks: (() => void)[] = []
+  /** The script that the worker has. */
+  private script: Scenario['script'] = []
 
   /** @param onFailure Called with the reason when the worker fails or times out, and with `null` if it recovers. */
   constructor(port: FrameSourcePort, onFailure: (message: string | null) => void) {
@@ -56,6 +59,17 @@ export class SimulationWorkerClient {
       this.pending.set(id, { resolve: resolve as PendingRequest['resolve'], reject })
       this.port.postMessage({ id, request })
     })
+  }
+
+  /** Sends a scenario, without the part of its script that the worker has. Failures go to `onFailure`. */
+  load(scenario: Scenario, epoch: number): void {
+    const { script } = scenario
+    let keptItemCount = 0
+    while (keptItemCount < script.length && script[keptItemCount] === this.script[keptItemCount])
+      keptItemCount++
+    this.script = script
+    const sent = { ...scenario, script: script.slice(keptItemCount) }
+    this.request({ kind: 'load', scenario: sent, epoch, keptItemCount }).catch(() => undefined)
   }
 
   /**

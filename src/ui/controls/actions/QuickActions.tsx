@@ -29,6 +29,7 @@ import {
 } from '../../components/hooks/run-context.ts'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
+import { useSeekBarState } from '../playback/seek-bar-state.ts'
 import { ActionButton, useWaitingActions } from './ActionButton.tsx'
 import { formatLabels } from './button-labels.ts'
 import { orderBySide } from './send-order.ts'
@@ -155,8 +156,9 @@ const toMenuItem = (run: Run, button: BarButton): MenuItem => ({
 function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   const run = useRun()
   const { canEditServers } = run.capabilities
+  const episodes = useSeekBarState((state) => state.episodes)
   const hasRepair = useThrottledRunState(
-    ({ frame }) => frame !== null && findRepairToReplay(run, frame) !== null,
+    ({ frame }) => frame !== null && findRepairToReplay(run, frame, episodes) !== null,
   )
   const command = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(run, frame)))
   const presenting = useUiState(isPresenting)

@@ -33,7 +33,7 @@ function readState(run: Run, before?: SeekBarState): SeekBarState {
   const { player, records } = run
   const termStarts = listTermStarts(records.statusChanges)
   return {
-    episodes: listEpisodes(run),
+    episodes: listEpisodes(run, getThrottledRunStores(run).isCrowded()),
     termStarts: before && shallow(before.termStarts, termStarts) ? before.termStarts : termStarts,
     schedule: player.schedule,
     viewingMs: player.getViewingTime(),
