@@ -48,6 +48,7 @@ import { showAnswersOnOpening } from '#services/sharing/saved-answers.ts'
 import { isPresenting, setToast, showToast, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { restoreFeatureView } from '#ui/components/extensions/registry.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
+import { guardWaitingActions } from './waiting-actions.ts'
 
 /** How long startup waits for browser storage to return a saved scenario. */
 const STARTUP_TIMEOUT_MS = 1000
@@ -63,6 +64,7 @@ export async function openInitialScenario(
     reopenComparison: restoreFeatureView,
   })
   showAnswersOnOpening(run)
+  const resumeWaitingActions = guardWaitingActions(run)
   setReopenListener(run, () => void trackWork(restoreLinkIntroduction(run)))
   try {
     if (scenarioId !== null && (await restoreHistoryEntry(run, scenarioId, signal)))
@@ -71,6 +73,7 @@ export async function openInitialScenario(
   } catch {
     showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')
   } finally {
+    resumeWaitingActions()
     // A new history entry has no scenario ID yet, so record whichever scenario is now open.
     if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())

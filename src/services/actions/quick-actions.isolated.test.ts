@@ -17,12 +17,14 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
+import { sourceText } from '#dev/testing/source-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { type BarButton, pressBarButton } from '../commands/bar-buttons.ts'
 import { listOneClickButtons } from '../commands/testing/buttons.ts'
+import { setToast, uiStore } from '../ui-state/ui-store.ts'
 import {
   addServerToCluster,
   crashAllServers,
@@ -532,17 +534,35 @@ describe('without a leader', () => {
 
   test.each<[string, (run: Run) => unknown]>([
     ['cancelling', cancelWaitingActions],
+    ['closing the run', (run) => run.close()],
+    ['restarting the run', (run) => run.restart()],
     ['rewinding', (run) => seekToTime(run, 0)],
     ['undoing', undoEdit],
     ['opening a scenario', (run) => run.open({ ...FRESH_SCENARIO, seed: 5 })],
-  ])('%s drops a waiting action', async (_, leave) => {
+  ])('%s drops a waiting action, and says so', async (_, leave) => {
     const { run, act, click, wait, waiting } = await open()
     await act(() => sendCommand(run, null))
     await wait(30)
     await click('split')
     expect(waiting()).toEqual(['split'])
+    setToast(null)
     await act(() => leave(run))
     expect(waiting()).toEqual([])
+    expect(uiStore.getState().toast?.text).toBe(sourceText('waitingActionsCanceled'))
+  })
+
+  test('opening a scenario says that it drops an action that waits for a seek', async () => {
+    const { run, act, waiting } = await open()
+    expect(waiting()).toEqual([])
+    setToast(null)
+    await act(() => run.open(FRESH_SCENARIO))
+    expect(uiStore.getState().toast).toBeNull()
+    await act(() => {
+      seekToTime(run, millis(5000))
+      crashAllServers(run)
+      void run.open(FRESH_SCENARIO)
+    })
+    expect(uiStore.getState().toast?.text).toBe(sourceText('waitingActionsCanceled'))
   })
 
   test('Undo takes back the newest click that waits, and leaves the edit before it', async () => {

@@ -13,11 +13,13 @@ import {
 import { canElectLeader, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { addToToast, uiStore } from '../ui-state/ui-store.ts'
 import { crashServers } from './cluster.ts'
 import { addIntervention, undoEdit } from './edit.ts'
 import { getPlaybackStatus, pausePlayback, resumePlayback } from './playback.ts'
@@ -84,6 +86,9 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   },
 }
 
+/** Whether a stored name is that of a one-click action. */
+export const isQuickAction = (name: string): boolean => Object.hasOwn(QUICK_ACTIONS, name)
+
 /** Whether an action sends a command that has not been sent before. */
 export const sendsNewCommand = (action: string): boolean => action === 'send' || action === 'sendToMajority'
 
@@ -126,12 +131,22 @@ export function findOfferedRetry(run: Run, frame: Frame): KeyValueCommand | null
   return actions.includes('retry') ? commandToRetry : findCommandToRetry(frame)
 }
 
-/** Drops the actions that are waiting, and returns whether there were any. */
-export function cancelWaitingActions(run: Run): boolean {
+/**
+ * Drops the actions that are waiting, and returns whether there were any.
+ * @param isRequested Whether the user has asked for just that. Otherwise, a toast tells them.
+ */
+export function cancelWaitingActions(run: Run, { isRequested = false } = {}): boolean {
   const store = getWaitingActionsStore(run)
   const wasWaiting = store.getState().actions.length > 0
   if (wasWaiting) store.setState({ actions: [] })
+  if (wasWaiting && !isRequested) notifyActionsCanceled()
   return wasWaiting
+}
+
+/** Tells the user that some of their clicks will not happen. */
+export function notifyActionsCanceled(): void {
+  const text = t(/* id: waitingActionsCanceled */ 'Actions that were still waiting have been canceled.')
+  if (!uiStore.getState().toast?.text.includes(text)) addToToast(text)
 }
 
 /** Takes back the user's last click. That is the newest waiting action, or else the last edit. */
@@ -149,7 +164,8 @@ export function cancelWaitingAction(run: Run, action: QuickAction): void {
   }))
 }
 
-interface WaitingActions {
+/** A run's queue of one-click actions. */
+export interface WaitingActions {
   /** In the order in which they are to be performed. */
   readonly actions: readonly QuickAction[]
   /** The number of events that had happened when the newest one was requested. */
@@ -160,7 +176,10 @@ interface WaitingActions {
   readonly lastSerialBeforeHeal?: number
 }
 
-/** Returns the store of a run's waiting actions. Rewinding, undoing or opening a scenario drops them. */
+/** The runs that have waiting actions. Each change of a queue notifies the subscribers. */
+export const waitingRunsStore = createStore<{ readonly runs: readonly Run[] }>(() => ({ runs: [] }))
+
+/** Returns the store of a run's waiting actions. Rewinding, undoing, opening a scenario or closing the run cancels them. */
 export const getWaitingActionsStore = memoizePerRun((run) => {
   const store = createStore<WaitingActions>(() => ({ actions: [], requestedAtEventCount: 0 }))
   // Act in a microtask, because the player is still handling the frame that it has just published.
@@ -169,12 +188,18 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
   }
   run.player.onTick(check)
   store.subscribe(({ actions }) => {
-    run.player.setClickWaiting(actions.length > 0)
+    const isWaiting = actions.length > 0
+    run.player.setClickWaiting(isWaiting)
+    const others = waitingRunsStore.getState().runs.filter((other) => other !== run)
+    waitingRunsStore.setState({ runs: isWaiting ? [...others, run] : others })
   })
+  run.onDropQueuedActions = (wereAny) => {
+    if (!cancelWaitingActions(run) && wereAny) notifyActionsCanceled()
+  }
   run.state.subscribe((state, before) => {
     const { actions, requestedAtEventCount } = store.getState()
     if (actions.length === 0) return
-    if (areActionsObsolete(state, before, requestedAtEventCount)) store.setState({ actions: [] })
+    if (areActionsObsolete(state, before, requestedAtEventCount)) cancelWaitingActions(run)
     else if (state.frame !== before.frame) check()
   })
   return store
@@ -182,9 +207,8 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
 
 /** Whether the user has left the situation in which the actions were requested, or the run has ended. */
 function areActionsObsolete(state: RunState, before: RunState, requestedAtEventCount: number): boolean {
-  const hasOpenedScenario = state.openCount !== before.openCount
   const hasUndone = state.redoable.length > before.redoable.length
-  if (hasOpenedScenario || hasUndone) return true
+  if (hasUndone) return true
   const { frame } = state
   if (frame === null) return false
   const hasRewound = frame.eventCount < requestedAtEventCount

@@ -353,7 +353,7 @@ function handleEscape(run: Run, key?: string): void {
   if (run.state.getState().tool !== 'select') resetRingTool(run)
   else if (isWhyOpen(run)) closeWhy(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
-  else if (!cancelWaitingActions(run) && key !== undefined) stopPresenting()
+  else if (!cancelWaitingActions(run, { isRequested: true }) && key !== undefined) stopPresenting()
 }
 
 /** Acts like a click on the server with this number, if there is one. */

@@ -13,7 +13,6 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import { editScenario, redoEdit, undoEdit } from '../actions/edit.ts'
 import { pausePlayback } from '../actions/playback.ts'
-import { cancelWaitingActions } from '../actions/quick-actions.ts'
 import { retryLinkInNewerVersion } from '../offline/outdated-page.ts'
 import { getOpenScenarioLink, openScenario } from '../persistence/open-scenario.ts'
 import { currentBrowserNavigation } from '../routing/navigation.ts'
@@ -85,7 +84,6 @@ export async function returnToSharedRun(run: Run): Promise<void> {
   if (run.state.getState().openCount !== openCount || !hasLeftSharedRun(run)) return
   const original = getOriginalScenario(run.state.getState())
   const sharedView = decoded?.ok ? decoded.scenario.view : original.view
-  cancelWaitingActions(run)
   run.dropQueuedActions()
   pausePlayback(run)
   editScenario(run, getViewStateToSave(run), sharedView, (draft) => void Object.assign(draft, original))

@@ -175,7 +175,7 @@ function SpeakerControls({
         id: 'page.cancel',
         enabled: (run) => !hasActiveRingToolOrSelection(run),
         run(run) {
-          cancelWaitingActions(run)
+          cancelWaitingActions(run, { isRequested: true })
           send(hasDialog ? { kind: 'closeDialog' } : { kind: 'command', id: 'page.cancel' })
         },
       },

@@ -8,7 +8,6 @@ import { PROGRAM } from '#engine/client/run/capabilities.ts'
 import { Run } from '#engine/client/run/run.ts'
 import type { FrameSourcePort } from '#engine/client/workers/simulation-client.ts'
 import { autoplay, pausePlayback, seekToEvent, setPlaying } from '#services/actions/playback.ts'
-import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { showSavedAnswers } from '#services/sharing/saved-answers.ts'
 import type { StageTestId } from '../model/stages/check-program.ts'
@@ -191,7 +190,6 @@ export class ProgramSession {
   private restartCluster(scenario: Scenario): void {
     const { run } = this
     const { scenario: openScenario } = run.state.getState()
-    cancelWaitingActions(run)
     run.dropQueuedActions()
     run.state.setState({ status: { kind: 'starting' } })
     if (scenario !== openScenario) void run.open(scenario)

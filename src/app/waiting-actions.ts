@@ -1,0 +1,84 @@
+// An action that waits, such as a command during an election, is not in the scenario yet. So whatever saves or copies
+// the scenario would leave it out without a word.
+
+import type { Run } from '#engine/client/run/run.ts'
+import {
+  getWaitingActionsStore,
+  isQuickAction,
+  notifyActionsCanceled,
+  type WaitingActions,
+  waitingRunsStore,
+} from '#services/actions/quick-actions.ts'
+import { getOpenScenarioId } from '#services/persistence/open-scenario.ts'
+import { safeSessionStorage } from '#services/persistence/tab-state.ts'
+import { notifyIfActionsAreLeftOut } from '#services/sharing/waiting-notice.ts'
+import { type DialogId, uiStore } from '#services/ui-state/ui-store.ts'
+
+const STORAGE_KEY = 'whitewater.waitingActions'
+const COPYING_DIALOGS: readonly (DialogId | null)[] = ['share', 'qrCode', 'export']
+
+/** What was waiting when the page was left. */
+interface SavedActions {
+  readonly scenarioId: string
+  /** The queue of the simulator's run. */
+  readonly queue: WaitingActions
+  /** Whether there were actions that cannot be resumed: those of a lesson or a comparison, or behind a seek. */
+  readonly hasOthers: boolean
+}
+
+/**
+ * Keeps waiting actions across a reload, has the browser ask before the tab closes, and says that a copy lacks them.
+ * @param run The simulator's run.
+ * @returns A function to call once the first scenario is open. It resumes what waited before a reload, or says that it cannot.
+ */
+export function guardWaitingActions(run: Run): () => void {
+  const saved = safeSessionStorage.get(STORAGE_KEY)
+  safeSessionStorage.remove(STORAGE_KEY)
+  // What was saved for the next page must not change as this one is torn down.
+  let isPageShown = true
+  waitingRunsStore.subscribe(({ runs }) => {
+    if (isPageShown) save(run)
+    if (runs.length > 0) addEventListener('beforeunload', confirmLeaving)
+    else removeEventListener('beforeunload', confirmLeaving)
+  })
+  addEventListener('pagehide', () => {
+    isPageShown = false
+    save(run, run.hasQueuedActions())
+  })
+  addEventListener('pageshow', () => {
+    isPageShown = true
+  })
+  uiStore.subscribe(({ dialog }, before) => {
+    if (dialog !== before.dialog && COPYING_DIALOGS.includes(dialog)) notifyIfActionsAreLeftOut()
+  })
+  return () => {
+    if (saved !== null && !resume(run, saved)) notifyActionsCanceled()
+  }
+}
+
+const confirmLeaving = (event: Event): void => event.preventDefault()
+
+function save(run: Run, hasQueuedActions = false): void {
+  const queue = getWaitingActionsStore(run).getState()
+  const hasOthers = hasQueuedActions || waitingRunsStore.getState().runs.some((other) => other !== run)
+  const saved: SavedActions = { scenarioId: getOpenScenarioId(run), queue, hasOthers }
+  if (hasOthers || queue.actions.length > 0) safeSessionStorage.set(STORAGE_KEY, JSON.stringify(saved))
+  else safeSessionStorage.remove(STORAGE_KEY)
+}
+
+/** Puts saved actions back into the run's queue, and returns whether that was all of them. */
+function resume(run: Run, text: string): boolean {
+  try {
+    const { scenarioId, queue, hasOthers }: SavedActions = JSON.parse(text)
+    if (scenarioId !== getOpenScenarioId(run) || !queue.actions.every(isQuickAction)) return false
+    const store = getWaitingActionsStore(run)
+    // The position is not on screen yet, so an earlier frame must not count as a rewind.
+    store.setState({ ...queue, requestedAtEventCount: 0 })
+    void run.player.settled().then(() => {
+      store.setState({ requestedAtEventCount: run.state.getState().frame?.eventCount ?? 0 })
+    })
+    return !hasOthers
+  } catch {
+    return false
+  }
+}
