@@ -59,6 +59,6 @@ test.each<[string, (run: Run) => unknown]>([
 test('Share says that the link lacks the click, which goes on waiting', async () => {
   const run = await sendDuringElection()
   await click(screen.getByRole('button', { name: 'Share' }))
-  expect(getToastText()).toBe(sourceText('waitingActionsLeftOut'))
+  expect(screen.getByRole('dialog').textContent).toContain(sourceText('waitingActionsLeftOut'))
   expect(getWaitingActionsStore(run).getState().actions).toEqual(['send'])
 })

@@ -15,7 +15,8 @@ import { notifyIfActionsAreLeftOut } from '#services/sharing/waiting-notice.ts'
 import { type DialogId, uiStore } from '#services/ui-state/ui-store.ts'
 
 const STORAGE_KEY = 'whitewater.waitingActions'
-const COPYING_DIALOGS: readonly (DialogId | null)[] = ['share', 'qrCode', 'export']
+/** These copy the run. So does Share, which has the notice in its own text. */
+const COPYING_DIALOGS: readonly (DialogId | null)[] = ['qrCode', 'export']
 
 /** What was waiting when the page was left. */
 interface SavedActions {

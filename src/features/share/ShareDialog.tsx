@@ -3,6 +3,7 @@
 
 import { Check, Copy, ImageIcon, MessageSquareText, QrCode } from 'lucide-react'
 import { useEffect, useState } from 'react'
+import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { fitsShareUrlLimit } from '#core/scenario/link.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
@@ -19,6 +20,7 @@ import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { encodeRunLink, getIntroductionDraft, NO_INTRODUCTION } from '#services/sharing/share.ts'
 import { downloadSharedScenario, hasStepNotes } from '#services/sharing/shared-files.ts'
 import { getSharedName } from '#services/sharing/shared-name.ts'
+import { describeLeftOutActions } from '#services/sharing/waiting-notice.ts'
 import type { WebPageDocument } from '#services/sharing/web-page.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
@@ -73,11 +75,12 @@ export function ShareDialog() {
   return (
     <DialogFrame
       title={t('Share')}
-      description={
+      description={joinSentences(
         draft.hasLeadIn
           ? t('The link opens the same cluster and plays up to this moment.')
-          : t('The link opens the same cluster at the same moment.')
-      }
+          : t('The link opens the same cluster at the same moment.'),
+        describeLeftOutActions(),
+      )}
       shape="small"
     >
       <LinkField url={url} detail={presentChoice}>
