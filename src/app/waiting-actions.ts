@@ -10,11 +10,16 @@ import {
   waitingRunsStore,
 } from '#services/actions/quick-actions.ts'
 import { getOpenScenarioId } from '#services/persistence/open-scenario.ts'
-import { safeSessionStorage } from '#services/persistence/tab-state.ts'
 import { notifyIfActionsAreLeftOut } from '#services/sharing/waiting-notice.ts'
+import { declareStored } from '#services/storage/stored-value.ts'
 import { type DialogId, uiStore } from '#services/ui-state/ui-store.ts'
 
-const STORAGE_KEY = 'whitewater.waitingActions'
+const stored = declareStored({
+  key: 'whitewater.waitingActions',
+  isPerTab: true,
+  parse: (json) => json as SavedActions | null,
+})
+
 /** These copy the run. So does Share, which has the notice in its own text. */
 const COPYING_DIALOGS: readonly (DialogId | null)[] = ['qrCode', 'export']
 
@@ -33,8 +38,8 @@ interface SavedActions {
  * @returns A function to call once the first scenario is open. It resumes what waited before a reload, or says that it cannot.
  */
 export function guardWaitingActions(run: Run): () => void {
-  const saved = safeSessionStorage.get(STORAGE_KEY)
-  safeSessionStorage.remove(STORAGE_KEY)
+  const saved = stored.get()
+  stored.remove()
   // What was saved for the next page must not change as this one is torn down.
   let isPageShown = true
   waitingRunsStore.subscribe(({ runs }) => {
@@ -63,14 +68,13 @@ function save(run: Run, hasQueuedActions = false): void {
   const queue = getWaitingActionsStore(run).getState()
   const hasOthers = hasQueuedActions || waitingRunsStore.getState().runs.some((other) => other !== run)
   const saved: SavedActions = { scenarioId: getOpenScenarioId(run), queue, hasOthers }
-  if (hasOthers || queue.actions.length > 0) safeSessionStorage.set(STORAGE_KEY, JSON.stringify(saved))
-  else safeSessionStorage.remove(STORAGE_KEY)
+  if (hasOthers || queue.actions.length > 0) stored.set(saved)
+  else stored.remove()
 }
 
 /** Puts saved actions back into the run's queue, and returns whether that was all of them. */
-function resume(run: Run, text: string): boolean {
+function resume(run: Run, { scenarioId, queue, hasOthers }: SavedActions): boolean {
   try {
-    const { scenarioId, queue, hasOthers }: SavedActions = JSON.parse(text)
     if (scenarioId !== getOpenScenarioId(run) || !queue.actions.every(isQuickAction)) return false
     const store = getWaitingActionsStore(run)
     // The position is not on screen yet, so an earlier frame must not count as a rewind.
