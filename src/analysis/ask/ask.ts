@@ -5,13 +5,12 @@ import { type EntryId, entriesBetween } from '#core/raft/model/log.ts'
 import { canHaveEffect } from '#core/simulation/interventions/intervention-traits.ts'
 import type { ScriptItem } from '#core/simulation/model/script.ts'
 import type { World } from '#core/simulation/world.ts'
+import { canServerReachQuorum, currentLeader } from '../queries/cluster.ts'
 import {
   type CommitObstacle,
-  canServerReachQuorum,
-  currentLeader,
   findCommitObstacles,
   isClusterStuckWithoutLeader,
-} from '../queries/cluster.ts'
+} from '../queries/obstacles.ts'
 import { findLeaderHost, getEntryCommitOutcome, logHasEntry, summarizeCluster } from '../queries/world.ts'
 import {
   type CommitRecoveryAction,

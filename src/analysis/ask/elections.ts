@@ -20,14 +20,16 @@ import { World } from '#core/simulation/world.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import {
   canServerReachQuorum,
-  carriesEntries,
   countVotersTowardQuorum,
-  findOneWayLinks,
-  isCandidateUnableToWin,
   isQuorum,
-  type OneWayLinks,
   type ServerSummary,
 } from '../queries/cluster.ts'
+import {
+  carriesEntries,
+  findOneWayLinks,
+  isCandidateUnableToWin,
+  type OneWayLinks,
+} from '../queries/obstacles.ts'
 import { isLogBehind, lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
 import { maxRoundTripMicros } from './forked-simulation.ts'
 

@@ -17,9 +17,9 @@ import {
   canSendMessage,
   canServerReachQuorum,
   clusterConfiguration,
-  listServersWithQuorum,
   runningLeaders,
 } from '../queries/cluster.ts'
+import { listServersWithQuorum } from '../queries/obstacles.ts'
 import { summarizeCluster } from '../queries/world.ts'
 import { seekAfter } from './seek-after.ts'
 import type { TimeoutCause } from './timeout-causes.ts'

@@ -7,8 +7,8 @@ import {
   canSendMessage,
   clusterConfiguration,
   findRunningVoterShortage,
-  isClusterStuckWithoutLeader,
 } from '#analysis/queries/cluster.ts'
+import { isClusterStuckWithoutLeader } from '#analysis/queries/obstacles.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { createConfiguration, hasQuorum, listVoters } from '#core/raft/model/configuration.ts'

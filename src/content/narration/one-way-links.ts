@@ -1,4 +1,4 @@
-import type { OneWayLinks } from '#analysis/queries/cluster.ts'
+import type { OneWayLinks } from '#analysis/queries/obstacles.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'

@@ -3,11 +3,9 @@ import {
   canServerReachQuorum,
   findRunningVoterShortage,
   listLeaders,
-  listOneWayLinks,
-  listServersWithQuorum,
-  type OneWayLinks,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { listOneWayLinks, listServersWithQuorum, type OneWayLinks } from '#analysis/queries/obstacles.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { describeLoss } from './election-causes.ts'

@@ -2,9 +2,9 @@ import {
   areConnected,
   canServerReachQuorum,
   compareLogRecency,
-  findOneWayLinksTo,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { findOneWayLinksTo } from '#analysis/queries/obstacles.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import { WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
 import type { Problem } from '#engine/client/run/cluster-problems.ts'

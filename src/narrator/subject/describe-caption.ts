@@ -2,12 +2,8 @@
 // This file rewrites them to fit the current frame. After a commit, for example, the detail says whether Raft's
 // guarantee applies to this run. Usually only the detail changes.
 
-import {
-  canServerReachQuorum,
-  compareLogRecency,
-  findHeartbeatSender,
-  runningLeaders,
-} from '#analysis/queries/cluster.ts'
+import { canServerReachQuorum, compareLogRecency, runningLeaders } from '#analysis/queries/cluster.ts'
+import { findHeartbeatSender } from '#analysis/queries/obstacles.ts'
 import { getSides } from '#analysis/queries/partition.ts'
 import {
   CAPTION_UPDATES,

@@ -1,8 +1,5 @@
-import {
-  type ClusterSummary,
-  findRunningVoterShortage,
-  isClusterStuckWithoutLeader,
-} from '#analysis/queries/cluster.ts'
+import { type ClusterSummary, findRunningVoterShortage } from '#analysis/queries/cluster.ts'
+import { isClusterStuckWithoutLeader } from '#analysis/queries/obstacles.ts'
 import { type Claim, stateClaim } from './claim.ts'
 
 /**

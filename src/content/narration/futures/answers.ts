@@ -2,7 +2,7 @@
 
 import type { ClusterProgressAnalysis } from '#analysis/ask/ask.ts'
 import type { CommitRecoveryPlan, RepairAction } from '#analysis/ask/commit-recovery.ts'
-import type { CommitObstacle } from '#analysis/queries/cluster.ts'
+import type { CommitObstacle } from '#analysis/queries/obstacles.ts'
 import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'

@@ -8,11 +8,10 @@ import {
   canSendMessage,
   canServerReachQuorum,
   clusterConfiguration,
-  findHeartbeatSender,
   listLeaders,
-  listServersWithQuorum,
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
+import { findHeartbeatSender, listServersWithQuorum } from '#analysis/queries/obstacles.ts'
 import { isServer, type LogIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import type { ChangeMembersCommand } from '#core/raft/model/commands.ts'
 import { hasQuorum, isVoter, listMembers } from '#core/raft/model/configuration.ts'

@@ -1,5 +1,6 @@
 import { least } from 'd3-array'
-import { canSendMessage, findHeartbeatSender } from '#analysis/queries/cluster.ts'
+import { canSendMessage } from '#analysis/queries/cluster.ts'
+import { findHeartbeatSender } from '#analysis/queries/obstacles.ts'
 import { formatNodeName, type NodeId, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Message } from '#core/raft/model/messages.ts'
