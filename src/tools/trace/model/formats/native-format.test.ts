@@ -175,3 +175,32 @@ test('sentences use the program’s own numbering', () => {
     { sentence: sourceText('traceCommitLowered', { server: 'S0', from: 1, to: 0 }) },
   ])
 })
+
+describe('two servers apply commands at one index', () => {
+  const compare = (...commands: readonly string[]) =>
+    reportOnTrace(
+      commands.map((command, i) => `{"node":${i + 1},"event":"apply","index":1,"command":${command}}`),
+    ).problems
+
+  test('the order of keys is no difference, at any depth', () => {
+    expect(compare('{"k":"x","v":{"a":1,"b":2}}', '{"v":{"b":2,"a":1},"k":"x"}')).toEqual([])
+    expect(compare('{"k":"x","v":[1,2]}', '{"v":[2,1],"k":"x"}')).toHaveLength(1)
+  })
+
+  test.each([
+    ['64-bit integers', '5577006791947779410', '5577006791947779411'],
+    ['the end of a long text', `"${'a'.repeat(60)}first"`, `"${'a'.repeat(60)}second"`],
+    ['digits in a text', '"[5577006791947779410]"', '"[5577006791947779411]"'],
+  ])('a difference in %s is found and quoted', (_, ...commands) => {
+    const report = JSON.stringify(compare(...commands))
+    for (const command of commands) expect(report).toContain(command.replaceAll('"', '').slice(-20))
+  })
+})
+
+test('64-bit IDs stay apart, also beside a time in nanoseconds', () => {
+  const lines = [7, 8].map(
+    (n) => `{"t":1700000000000000000,"node":1027665774393297543${n},"event":"state"}\n`,
+  )
+  const { names, unreadable } = read(lines.join(''))
+  expect([names.length, unreadable]).toEqual([2, []])
+})

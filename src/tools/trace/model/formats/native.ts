@@ -42,6 +42,8 @@ const MAX_QUOTED_LENGTH = 40
 export class NativeTraceReader implements TraceLineReader {
   /** Each server's latest whole log. Most traces repeat it on every line, so it is shared to save memory. */
   private readonly logs = new Map<string, { from: null; entries: RecordedLogEntry[]; length: number }>()
+  /** The text in which each structured command first appeared, by its other texts and by the one with sorted keys. */
+  private readonly spellings = new Map<string, string>()
   /** One shared object for each distinct entry, by command and then by term. */
   private readonly entries = new Map<string | null, Map<number, RecordedLogEntry>>()
 
@@ -67,7 +69,7 @@ export class NativeTraceReader implements TraceLineReader {
       ...this.readExchange(event, fields),
       id: fields.text('id') ?? null,
       index: fields.number('index') ?? null,
-      command: readAsText(fields.get('command')),
+      command: this.readCommand(fields.get('command')),
     }
   }
 
@@ -136,13 +138,25 @@ export class NativeTraceReader implements TraceLineReader {
   private readonly readEntry = (item: unknown): RecordedLogEntry => {
     if (isJsonObject(item)) {
       const fields = new JsonFieldReader(item)
-      const command = readAsText(fields.get('command', 'cmd', 'data'))
+      const command = this.readCommand(fields.get('command', 'cmd', 'data'))
       return this.intern(fields.number('term', 'logterm', 'entryterm', 'commandterm', 'termnumber'), command)
     }
     if (!Array.isArray(item)) return this.intern(coerceToNumber(item), null)
-    if (typeof item[0] === 'number') return this.intern(item[0], readAsText(item[1]))
+    if (typeof item[0] === 'number') return this.intern(item[0], this.readCommand(item[1]))
     const numbers = item.filter((part) => typeof part === 'number')
     return this.intern(numbers.length === 1 ? numbers[0] : undefined, null)
+  }
+
+  /** Returns a command as text. Servers may write the keys of one object in different orders. */
+  private readCommand(value: unknown): string | null {
+    const text = readAsText(value)
+    if (text === null || typeof value !== 'object') return text
+    const known = this.spellings.get(text)
+    if (known !== undefined) return known
+    const sorted = JSON.stringify(value, sortKeys)
+    const first = this.spellings.get(sorted) ?? text
+    this.spellings.set(sorted, first).set(text, first)
+    return first
   }
 
   /** Returns the shared object for an entry. Its term is `NaN` if `givenTerm` is missing or not an integer. */
@@ -186,6 +200,9 @@ export class NativeTraceReader implements TraceLineReader {
 /** Returns any JSON value as text, or `null` if the value is absent or `null`. */
 const readAsText = (value: unknown): string | null =>
   value === undefined || value === null ? null : (coerceToString(value) ?? JSON.stringify(value))
+
+const sortKeys = (_: string, value: unknown): unknown =>
+  isJsonObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value
 
 /** Returns a role's name without the data that Rust adds, as in `Follower(State { … })` or `{"Follower": { … }}`. */
 function readRole(role: unknown): string | undefined {

@@ -229,10 +229,16 @@ const hasValidNumbers = ({ state: { term, commit, log, snapshot }, index }: Pars
 const findServerNames = (text: string): string[] =>
   [...text.matchAll(/"node": ?"?([^",}]{1,100})/g)].map(([, name = '']) => name)
 
+const STRING_OR_LONG_INTEGER = /"[^"\\]*(?:\\.[^"\\]*)*(?:"|$)|(?<![\w.+-])-?\d{16,}(?![\w.])/g
+
+/** A 64-bit ID or command would be rounded, and could then equal another. Readers take a number from a string too. */
+const quoteIfUnsafe = (token: string): string =>
+  token.startsWith('"') || Number.isSafeInteger(Number(token)) ? token : `"${token}"`
+
 function parseJsonObject(text: string): object | null {
   if (!text.startsWith('{')) return null
   try {
-    return JSON.parse(text)
+    return JSON.parse(/\d{16}/.test(text) ? text.replace(STRING_OR_LONG_INTEGER, quoteIfUnsafe) : text)
   } catch {
     return null
   }

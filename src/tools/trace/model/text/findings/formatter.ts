@@ -41,8 +41,13 @@ export function createTraceFormatter(
         : t('entries {first}–{last}', { first: index(first), last: index(last) }),
     message: (kind = '') =>
       kind.endsWith('Reply') ? t('{rpc} reply', { rpc: kind.replace(/Reply$/, '') }) : kind,
-    command: (text = '') =>
-      text.length > MAX_COMMAND_LENGTH ? `${text.slice(0, MAX_COMMAND_LENGTH - 1)}…` : text,
+    /** Shortens a command, to a part in which it differs from another. */
+    command(text = '', other = '') {
+      let shared = 0
+      while (shared < text.length && text[shared] === other[shared]) shared++
+      const rest = shared < MAX_COMMAND_LENGTH - 1 ? text : `…${text.slice(shared - MAX_COMMAND_LENGTH / 2)}`
+      return rest.length > MAX_COMMAND_LENGTH ? `${rest.slice(0, MAX_COMMAND_LENGTH - 1)}…` : rest
+    },
     describeLogEnd: (name: string, last: RecordedEntryId) =>
       last.index === 0
         ? t('{server}’s log is empty.', { server: name })

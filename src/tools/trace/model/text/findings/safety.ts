@@ -78,8 +78,8 @@ export const SAFETY_FINDINGS = {
             t('{server} and {other} applied different commands at index {index}.', values),
             t('{server} applied “{command}”, and {other} applied “{otherCommand}”.', {
               ...values,
-              command: format.command(commands[0]),
-              otherCommand: format.command(commands[1]),
+              command: format.command(commands[0], commands[1]),
+              otherCommand: format.command(commands[1], commands[0]),
             }),
           ]
         : [
