@@ -11,7 +11,12 @@ import { t } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 import { isPredictionStep } from '#services/lesson-player/current-step.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
-import { chooseAnswer, clearAnswer, getNarratedStep } from '#services/lesson-player/questions.ts'
+import {
+  chooseAnswer,
+  clearAnswer,
+  getNarratedStep,
+  revealAnswerOrAdvance,
+} from '#services/lesson-player/questions.ts'
 import { getCompletionId } from '#services/lessons/grading.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatServerName } from '../../components/format.ts'
@@ -202,6 +207,12 @@ function NumberField({ isAnswerRevealed }: { isAnswerRevealed: boolean }) {
       onChange={({ target }) =>
         target.value === '' ? clearAnswer(run) : chooseAnswer(run, Number(target.value))
       }
+      onKeyDown={(event) => {
+        // The page's own keys skip text fields, but the button beside this one shows Space.
+        if (chosen === undefined || !['Enter', ' '].includes(event.key)) return
+        event.preventDefault()
+        revealAnswerOrAdvance(run)
+      }}
     />
   )
 }
