@@ -3,12 +3,13 @@ import { userEvent } from '@testing-library/user-event'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { hasVolatileWork } from '#services/ui-state/language-switch.ts'
 import { setToast, uiStore } from '#services/ui-state/ui-store.ts'
-import { loadProgram, replaceProgram } from '#tools/build-raft/index.ts'
+import { loadProgram, PROGRAM_VALUES, replaceProgram } from '#tools/build-raft/index.ts'
 import { resolveAssignment } from '../data/assignment.ts'
 import { gradeSubmission } from '../data/grading.ts'
 import { listQuestionIds, type Submission, serializeResultFile } from '../data/result-file.ts'
 import { buildPerfectSubmission } from '../data/testing/submissions.ts'
 import { getProgramId, loadSubmission, saveFirstAnswer } from '../state/storage.ts'
+import { currentStudents, studentWork } from '../state/stored-values.ts'
 import { loadCurrentStudent } from '../state/students.ts'
 import { StudentAssignment } from './StudentAssignment.tsx'
 
@@ -67,7 +68,9 @@ function stubDownloads(): void {
 
 afterEach(() => {
   vi.restoreAllMocks()
-  for (const storage of [localStorage, sessionStorage]) storage.clear()
+  // This also reaches the values that only memory has.
+  for (const stored of [studentWork, currentStudents, ...PROGRAM_VALUES])
+    for (const id of stored.listIds()) stored.remove(id)
   setToast(null)
 })
 

@@ -1,5 +1,4 @@
 import { t } from '#core/i18n/translate.ts'
-import { markInFile } from '#services/persistence/filed-work.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { toFileNameStem } from '#services/persistence/names.ts'
 import { isInFrame } from '#services/storage/sandbox.ts'
@@ -18,7 +17,6 @@ export function downloadResultFile(assignment: Assignment, submission: Submissio
   const name = `${toFileNameStem(`${assignment.title} ${formatStudent(submission.student)}`) ?? 'homework'}.result.json`
   downloadFile(name, serializeResultFile(assignment, submission, score))
   markWorkSaved(assignment, submission)
-  if (submission.program) markInFile([submission.program.draft ?? submission.program.source])
   if (isInFrame())
     return showToast(
       t(

@@ -1,6 +1,7 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
+import { isBackedUp } from '#services/storage/eviction.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
@@ -10,7 +11,7 @@ import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { openProgramFile, replaceCode } from '../state/replace-code.ts'
 import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
-import type { EarlierProgram } from '../state/stored-values.ts'
+import { type EarlierProgram, programSources } from '../state/stored-values.ts'
 import { useProgramSession, useProgramState } from './program-context.ts'
 
 /** The menu that saves, opens, resets and restores the learner's code in Build Raft. It also accepts a dropped file. */
@@ -19,7 +20,9 @@ export function ProgramMenu() {
   const [earlierVersions, setEarlierVersions] = useState<readonly EarlierProgram[]>([])
   const { input, openFileDialog } = useFileInput((file) => void openProgramFile(session, file))
   const source = useProgramState((state) => state.source)
-  const needsFile = useNeedsFile(source === session.options.initialSource ? [] : [source])
+  // A student's code goes into the result file, which the assignment's page asks for.
+  const isOwn = isBackedUp(programSources, session.options.id) && source !== session.options.initialSource
+  const needsFile = useNeedsFile(isOwn ? [source] : [])
   const presenting = useUiState(isPresenting)
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
