@@ -94,7 +94,13 @@ const isDuplicate = (a: GradedFile, b: GradedFile): boolean =>
   getKey(a) === getKey(b) && a.link === b.link && serializeWork(a) === serializeWork(b)
 
 const serializeWork = ({ submission, statedScore }: GradedFile): string =>
-  JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
+  JSON.stringify([
+    submission.answers,
+    submission.scripts,
+    submission.program?.source,
+    submission.program?.draft,
+    statedScore,
+  ])
 
 /** Whether a file has code whose check could not run. */
 export const isUnchecked = ({ check }: GradedFile): boolean => check?.verdict === null

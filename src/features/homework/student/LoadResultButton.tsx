@@ -9,7 +9,8 @@ import type { Assignment } from '../data/assignment.ts'
 import { type RejectedFile, readResultFile } from '../data/grading.ts'
 import { describeConflicts, describeOutdatedFile, RESULT_FILE_PROBLEM_TEXT } from '../data/report-text.ts'
 import { normalizeStudentName, type Student } from '../data/student.ts'
-import { getProgramId, importSubmission } from '../state/storage.ts'
+import { getProgramId, importSubmission, loadSubmission } from '../state/storage.ts'
+import { isWorkSaved, markWorkSaved } from '../state/students.ts'
 
 /** Why a file cannot be loaded. The usual advice for a damaged file addresses the teacher, so it is replaced. */
 const PROBLEM_TEXT: Readonly<Record<RejectedFile['problem'], string>> = {
@@ -45,6 +46,9 @@ export function LoadResultButton({ assignment, student: loader, onLoad }: Props)
         ...graded,
         submission: { ...graded.submission, student },
       })
+      // The file may have all of the work that is here now.
+      if (!isWorkSaved(assignment, loadSubmission(assignment, student)))
+        markWorkSaved(assignment, { ...graded.submission, student })
       onLoad(student)
       const codeNotes =
         listEarlierPrograms(getProgramId(assignment, student)).length > 0

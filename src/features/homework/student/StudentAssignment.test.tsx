@@ -161,6 +161,8 @@ test('a result file signs its student in and restores the work', async () => {
   await loadFile(lopez)
   expect(completed()).toBe(5)
   expect(loadSubmission(assignment, LOPEZ)).toEqual(lopez)
+  // That is offered only for work that is in a file.
+  expect(screen.queryByRole('button', { name: /^Remove/ })).not.toBeNull()
 })
 
 test('a result file adds to the work in this browser, but repairs no wrong answer on either side', async () => {
@@ -171,6 +173,7 @@ test('a result file adds to the work in this browser, but repairs no wrong answe
   await loadFile({ ...lopez, answers: { ...lopez.answers, [SECOND]: [99] } })
   expect(completed()).toBe(5)
   expect(gradeSubmission(assignment, loadSubmission(assignment, LOPEZ)).score).toBe(3)
+  expect(screen.queryByRole('button', { name: /^Remove/ })).toBeNull()
 })
 
 test('a classmate’s file does not change the current student’s work', async () => {

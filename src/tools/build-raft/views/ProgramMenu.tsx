@@ -1,29 +1,20 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
 import { activeCatalog, t } from '#core/i18n/translate.ts'
-import { isBackedUp } from '#services/storage/eviction.ts'
-import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { FileDropZone } from '#ui/components/FileDropZone.tsx'
 import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
-import { useNeedsFile } from '#ui/components/hooks/use-needs-file.ts'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { openProgramFile, replaceCode } from '../state/replace-code.ts'
-import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
-import { type EarlierProgram, programSources } from '../state/stored-values.ts'
-import { useProgramSession, useProgramState } from './program-context.ts'
+import { downloadProgram, type EarlierProgram, listEarlierPrograms } from '../state/saved-programs.ts'
+import { useProgramSession } from './program-context.ts'
 
 /** The menu that saves, opens, resets and restores the learner's code in Build Raft. It also accepts a dropped file. */
 export function ProgramMenu() {
   const session = useProgramSession()
   const [earlierVersions, setEarlierVersions] = useState<readonly EarlierProgram[]>([])
   const { input, openFileDialog } = useFileInput((file) => void openProgramFile(session, file))
-  const source = useProgramState((state) => state.source)
-  // A student's code goes into the result file, which the assignment's page asks for.
-  const isOwn = isBackedUp(programSources, session.options.id) && source !== session.options.initialSource
-  const needsFile = useNeedsFile(isOwn ? [source] : [])
-  const presenting = useUiState(isPresenting)
   const trigger = (
     <Button variant="quiet" label={t('Code options')}>
       <Ellipsis aria-hidden="true" />
@@ -38,7 +29,7 @@ export function ProgramMenu() {
     {
       kind: 'action',
       label: t('Save to file'),
-      onSelect: () => downloadProgram(source),
+      onSelect: () => downloadProgram(session.state.getState().source),
     },
     { kind: 'action', label: t('Open file…'), onSelect: openFileDialog },
     {
@@ -50,9 +41,6 @@ export function ProgramMenu() {
   ]
   return (
     <>
-      {needsFile && !presenting && (
-        <small className="build-raft-saved">{t('Saved only in this browser')}</small>
-      )}
       <DropdownMenu
         trigger={trigger}
         items={items}
