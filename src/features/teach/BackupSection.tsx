@@ -24,7 +24,7 @@ export function BackupSection() {
     <section className="teach-backup" aria-label={t('Backup')}>
       <p>
         {t(
-          'Your work is saved in this browser, for the address {address}. A backup file keeps it safe, and takes it to another browser or address.',
+          'Your work is saved in this browser, for the address {address}. A backup file keeps it safe, and takes it to another browser or address. Students’ answers go into result files instead.',
           { address: location.host || location.pathname },
         )}
       </p>

@@ -195,6 +195,7 @@ const toBackup = (entries: Record<string, string>) =>
 
 test.for([
   ['board', '1.1', '112.11', 'backupBoardDiffers'],
+  ['program.source.own', 'own', 'other', 'backupCodeDiffers'],
   ['program.passed.own', '1', '5', 'backupProgressDiffers'],
   ['answers.quiz', '{"q":[1]}', '{"q":[2]}', 'backupProgressDiffers'],
 ] as const)('restoring says so if the browser keeps its own %s', async ([name, own, backedUp, message]) => {
@@ -205,7 +206,10 @@ test.for([
   await browser.restore(toBackup({ [key]: backedUp }))
   expect(browser.getToast()?.text).toContain(sourceText(message))
   browser.getToast()?.action?.run()
-  expect([localStorage.getItem(key), location.hash]).toEqual([own, name === 'board' ? '#/board/112.11' : ''])
+  expect([localStorage.getItem(key), location.hash]).toEqual([
+    own,
+    { board: '#/board/112.11', 'program.source.own': '#/build' }[name as string] ?? '',
+  ])
   history.replaceState(null, '', '/')
 })
 
@@ -296,6 +300,7 @@ test('each document that a restore could not add is offered in turn', async () =
   const browser = await openBrowser('empty')
   await browser.restore(toBackup({ 'whitewater.board': '1.1', 'whitewater.experiment': 'own' }))
   await browser.restore(toBackup({ 'whitewater.board': '1.2', 'whitewater.experiment': 'other' }))
+  expect(browser.getToast()?.text).toContain('It also has a log board and an experiment.')
   expect(browser.getToast()?.text).toContain(sourceText('backupExperimentDiffers'))
   browser.getToast()?.action?.run()
   expect([location.hash, browser.getToast()?.action?.label]).toEqual(['#/board/1.2', 'Open its experiment'])

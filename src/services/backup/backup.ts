@@ -3,7 +3,7 @@
 import { listImageIds } from '#content/lessons/image-text.ts'
 import type { ReadableFile } from '#core/base/file-text.ts'
 import { Hasher } from '#core/base/hash.ts'
-import { joinSentences } from '#core/i18n/join.ts'
+import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { IMAGE_LEFT_OUT_MESSAGE, readImages, storeImages } from '../lessons/images.ts'
@@ -23,6 +23,7 @@ import {
   addLocalEntries,
   countAssignmentLinks,
   listEntryLessons,
+  listEntryNames,
   listOverruled,
   listWorkTexts,
   readLocalEntries,
@@ -195,12 +196,13 @@ async function waitForStorage<T>(working: Promise<T>): Promise<T> {
 const notifyUnresponsive = (): void =>
   showToast(t('This browser’s storage is not responding. Reload the page to try again.'), 'bad')
 
-const describeContents = ({ lessons, scenarios, entries }: BackedUpWork): string =>
-  t(
-    /* id: backupContents */ 'It has {lessons, plural, one {# lesson} other {# lessons}}, {scenarios, plural, one {# scenario} other {# scenarios}} and {assignments, plural, one {# assignment link} other {# assignment links}}.',
-    {
-      lessons: lessons.length,
-      scenarios: scenarios.length,
-      assignments: countAssignmentLinks(entries),
-    },
+function describeContents({ lessons, scenarios, entries }: BackedUpWork): string {
+  const names = formatList(listEntryNames(entries))
+  return joinSentences(
+    t(
+      /* id: backupContents */ 'It has {lessons, plural, one {# lesson} other {# lessons}}, {scenarios, plural, one {# scenario} other {# scenarios}} and {assignments, plural, one {# assignment link} other {# assignment links}}.',
+      { lessons: lessons.length, scenarios: scenarios.length, assignments: countAssignmentLinks(entries) },
+    ),
+    names && t('It also has {names}.', { names }),
   )
+}

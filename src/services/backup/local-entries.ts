@@ -66,3 +66,8 @@ export const listOverruled = (
 /** Counts the assignment links among the entries, as the Teach page would list them. */
 export const countAssignmentLinks = (entries: Entries): number =>
   new Set(identify(entries).flatMap(({ stored, value }) => stored.backup?.toLink?.(value) ?? [])).size
+
+/** Lists what the entries are called, as far as they have a name. */
+export const listEntryNames = (entries: Entries): string[] => [
+  ...new Set(identify(entries).flatMap(({ stored }) => stored.backup?.name ?? [])),
+]

@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from 'vitest'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { addLesson, downloadLesson } from '../lessons/saved-lessons.ts'
 import { changedWork } from '../storage/eviction.ts'
-import { setToast, uiStore } from '../ui-state/ui-store.ts'
+import { setToast, startPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { offerBackup } from './offer-backup.ts'
 
 const storage = { persisted: vi.fn(async () => false) }
@@ -34,4 +34,10 @@ test('an offer is not repeated while it is ignored, and after a backup only for 
   await finishPendingWork()
   expect(download.mock.lastCall?.[0]).toMatch(/^whitewater-\d{4}-\d\d-\d\d\.backup\.json$/)
   expect([await isOffered('Second'), await isOffered('Third')]).toEqual([false, true])
+})
+
+test('an offer goes when a presentation starts', async () => {
+  expect(await isOffered('Just before', 'my-3')).toBe(true)
+  startPresenting()
+  expect(uiStore.getState().toast).toBeNull()
 })

@@ -4,7 +4,14 @@ import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { isInFile } from '../persistence/filed-work.ts'
 import { changedWork, isStorageKept } from '../storage/eviction.ts'
-import { notifyChunkLoadError, showToast, type ToastMessage, uiStore } from '../ui-state/ui-store.ts'
+import {
+  isPresenting,
+  notifyChunkLoadError,
+  setToast,
+  showToast,
+  type ToastMessage,
+  uiStore,
+} from '../ui-state/ui-store.ts'
 
 /** For how long an offer that the user has let pass is not repeated. */
 const QUIET_MS = 30 * 60_000
@@ -40,4 +47,10 @@ export async function offerFile(names: readonly string[], action: ToastMessage['
     'plain',
     action,
   )
+  // An audience is not to see the offer.
+  const offer = uiStore.getState().toast
+  const unsubscribe = uiStore.subscribe((state) => {
+    if (state.toast !== offer) unsubscribe()
+    else if (isPresenting(state)) setToast(null)
+  })
 }

@@ -22,6 +22,8 @@ export interface Declaration<T> {
 
 /** What a backup needs to know about a value. */
 interface BackupRules<T> {
+  /** What to call the value in the list of a backup's contents, if it belongs there. */
+  readonly name?: string
   /** Picks the IDs to back up. By default, all are. */
   readonly includes?: (id: string) => boolean
   /** Lists the lessons that the value holds, as Markdown, so that their images are backed up too. */
@@ -30,7 +32,7 @@ interface BackupRules<T> {
   readonly toLink?: (value: T) => string | undefined
   /** Whether `merge` has left out part of the backup's value. Without `merge`, any difference is left out. */
   readonly isOverruled?: (merged: T, backedUp: T) => boolean
-  /** For a document of which a browser keeps only one: how to say that the backup's differs, and how to open that. */
+  /** If `isOverruled`, for a document: how to say that the backup's differs, and how to open that. */
   readonly offer?: { readonly notice: string; readonly label: string; readonly open: (value: T) => void }
 }
 

@@ -1,11 +1,13 @@
 import { afterEach, expect, test, vi } from 'vitest'
 import { withProgressToast } from './progress-toast.ts'
-import { uiStore } from './ui-store.ts'
+import { setToast, uiStore } from './ui-store.ts'
 
 afterEach(() => void vi.restoreAllMocks())
 
 /** Does four steps of 600 ms, and lists what the toast says after each. */
 async function work(isCanceled: boolean) {
+  // Other test files share the store.
+  setToast(null)
   let now = 0
   vi.spyOn(performance, 'now').mockImplementation(() => now)
   const texts: unknown[] = []

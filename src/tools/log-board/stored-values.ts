@@ -8,6 +8,7 @@ import { declareStored } from '#services/storage/stored-value.ts'
 export const lastBoard = declareStored<string | null>({
   key: 'whitewater.board',
   backup: {
+    name: t('a log board'),
     offer: {
       notice: t(/* id: backupBoardDiffers */ 'Its log board does not replace yours.'),
       label: t('Open its log board'),

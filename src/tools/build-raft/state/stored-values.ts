@@ -1,6 +1,9 @@
 // What is stored of each program, under its ID. The user's own program, each example, each link and each student's
 // homework have different IDs, so that opening one never replaces another.
 
+import { t } from '#core/i18n/translate.ts'
+import { navigate } from '#services/routing/navigation.ts'
+import { BUILD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { declareWork } from '#services/storage/eviction.ts'
 import { toFields, toList, unite } from '#services/storage/merges.ts'
 import { declareStored } from '#services/storage/stored-value.ts'
@@ -35,7 +38,18 @@ export const programSources = declareWork({
       earlierPrograms.set([{ source: other, savedAt: Date.now() }, ...versions], id)
     return own
   },
-  backup,
+  backup: {
+    ...backup,
+    name: t('code from Build Raft'),
+    isOverruled: (merged, backedUp) => merged !== backedUp,
+    offer: {
+      notice: t(
+        /* id: backupCodeDiffers */ 'Its code does not replace yours, but the menu beside Run can restore it.',
+      ),
+      label: t('Open Build Raft'),
+      open: () => navigate(BUILD_URL_FRAGMENT),
+    },
+  },
 })
 
 /** The number of the stage that was last open. */

@@ -21,6 +21,7 @@ import { RunBar } from './RunBar.tsx'
 import { StageTask, type TaskBrief } from './StageTask.tsx'
 import '#ui/workspace/workbench/workbench.css'
 import './build-raft.css'
+import { SavedStatus } from './SavedStatus.tsx'
 
 interface Props {
   /** Read only once. Give the page a new `key` to open something else. */
@@ -67,6 +68,7 @@ export function BuildRaftPage({ options, brief, header }: Props) {
             <div className="build-raft-code">
               <StageTask brief={brief} onGoToLine={goToLine} />
               <CodeEditor ref={editor} />
+              {!presenting && <SavedStatus />}
               <RunBar onGoToLine={(line) => editor.current?.goToFault(line)} onShowCluster={showCluster}>
                 <ProgramMenu />
                 {presenting && <ExitPresentationButton />}

@@ -7,7 +7,8 @@ import { useFileInput } from '#ui/components/hooks/use-file-input.tsx'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
 import { openProgramFile, replaceCode } from '../state/replace-code.ts'
-import { downloadProgram, type EarlierProgram, listEarlierPrograms } from '../state/saved-programs.ts'
+import { downloadProgram, listEarlierPrograms } from '../state/saved-programs.ts'
+import type { EarlierProgram } from '../state/stored-values.ts'
 import { useProgramSession } from './program-context.ts'
 
 /** The menu that saves, opens, resets and restores the learner's code in Build Raft. It also accepts a dropped file. */

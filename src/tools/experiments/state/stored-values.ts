@@ -12,6 +12,7 @@ export const openExperiment = declareStored({ key: 'whitewater:experiment', isPe
 export const lastExperiment = declareStored<string | null>({
   key: 'whitewater.experiment',
   backup: {
+    name: t('an experiment'),
     offer: {
       notice: t(/* id: backupExperimentDiffers */ 'Its experiment does not replace yours.'),
       label: t('Open its experiment'),
