@@ -83,12 +83,6 @@ test('the best of several files counts, and identical code is checked once', asy
   ])
 })
 
-test('files that differ only in code that was not run are not called identical', async () => {
-  const program = { source: '1', passedStage: 1 }
-  const { duplicates, students } = await grade(program, { ...program, draft: '2' })
-  expect([duplicates.length, students.length]).toEqual([0, 1])
-})
-
 test('a worker that fails gives no score until the file is added again', async () => {
   const program = { source: '0', passedStage: 2 }
   worker.mockRejectedValueOnce(new Error('offline')).mockRejectedValueOnce(new Error('offline'))

@@ -18,7 +18,7 @@ export interface FileGroup {
   readonly offer: 'combine' | 'separate' | null
 }
 
-/** A file that adds nothing, because it is identical to `counted`. */
+/** A file that adds nothing, because its graded work is that of `counted`. */
 export interface DuplicateFile {
   readonly file: GradedFile
   readonly counted: GradedFile
@@ -94,13 +94,7 @@ const isDuplicate = (a: GradedFile, b: GradedFile): boolean =>
   getKey(a) === getKey(b) && a.link === b.link && serializeWork(a) === serializeWork(b)
 
 const serializeWork = ({ submission, statedScore }: GradedFile): string =>
-  JSON.stringify([
-    submission.answers,
-    submission.scripts,
-    submission.program?.source,
-    submission.program?.draft,
-    statedScore,
-  ])
+  JSON.stringify([submission.answers, submission.scripts, submission.program?.source, statedScore])
 
 /** Whether a file has code whose check could not run. */
 export const isUnchecked = ({ check }: GradedFile): boolean => check?.verdict === null

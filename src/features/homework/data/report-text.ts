@@ -32,7 +32,7 @@ export const listUncountedFiles = ({ rejected, duplicates }: ClassReport) =>
     })),
     ...duplicates.map(({ file, counted }) => ({
       fileName: file.fileName,
-      reason: t(/* id: resultFileDuplicate */ 'This file is identical to {fileName}.', {
+      reason: t(/* id: resultFileDuplicate */ 'This file has the same graded work as {fileName}.', {
         fileName: revealInvisibleChars(counted.fileName),
       }),
     })),
