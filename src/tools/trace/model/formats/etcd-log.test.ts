@@ -59,6 +59,8 @@ describe('a line without an event', () => {
     { logger: 'raft', msg: 'something new' },
     { caller: 'raft/raft.go:700', msg: 'something new' },
     { log: 'a1 became leader at term 3\n' },
+    'entry 900 conflict with committed entry [committed(907)]',
+    'a1 state.commit 950 is out of range [1, 907]',
   ])('is listed, before or after the first event, if it is not understood: %j', (line) => {
     expect(listUnreadable([line, KNOWN, line])).toEqual([1, 3])
   })

@@ -7,6 +7,8 @@ const SIGNS_OF_RAFT = [
   /(?:^|\| |\d )raft(?:log|\.node)?: |(?:^|\s)raft ?\d{4}\/\d\d\/|\traft\t/,
   // A term or the end of a log.
   /(?<![\w-])(?:(?:log|last)?term|lastindex)[:=( ] ?\d/i,
+  // What the library says as it panics over its log.
+  /committed entry|\b(?:committed|tocommit|applied|prevApplied|lastIndex)\(\d|state\.commit \d|\bslice\[\d|missing log entry/,
   // A server's ID as the subject of a sentence about an election or a message.
   /(?:^|[A-Z:\]] |\t|:\d\d[.\dZ]{0,11} )[\da-f]{1,16} .{0,120}\b(?:Msg[A-Z]|(?:vote[sd]?|leader|candidate|follower)\b)/,
 ]
