@@ -62,6 +62,18 @@ test('an edit is kept for the next visit, and a link that is only opened does no
   expect(current()).toMatchObject({ title: FIRST.title, scenario: { settings: { loss: 10_000 } } })
 })
 
+test('coming back to the page shows the last edit, and not what was looked at since', async () => {
+  await load('new tab', FIRST.id)
+  act(() => setExperiment(withSettings(current(), { loss: 10_000 })))
+  for (const source of [SECOND.id, null]) {
+    const route = { kind: 'experiments', source } as const
+    cleanup()
+    renderHook(() => useRoutedExperiment(route))
+    await waitFor(() => expect(current().title).toBe(source === null ? FIRST.title : SECOND.title))
+  }
+  expect(current().scenario.settings.loss).toBe(10_000)
+})
+
 test('an unknown source is reported, and the default experiment opens', async () => {
   await load('new tab', 'no-such-thing')
   expect(uiStore.getState().toast?.text).toBe(sourceText('noSuchExperiment'))

@@ -128,11 +128,13 @@ function useOlderEngineNotice(definition: ExperimentDefinition | null): void {
 
 /**
  * Opens the experiment that `source` names. If `source` is `null` or cannot be loaded, keeps the open experiment, or
- * else opens the last one. A failure is reported in a toast.
+ * else opens the last one, which also takes the place of a built-in one that was only looked at. A failure is reported in a toast.
  */
 async function openSourceOrLast(source: string | null, signal: AbortSignal): Promise<void> {
-  const isOpen = experimentStore.getState().definition !== null
-  if (isOpen && (source === null || source === openSource)) return
+  const open = experimentStore.getState().definition
+  const isOpen = open !== null
+  const isOwnPreferred = isOpen && findUneditedBuiltIn(open) !== undefined && lastExperiment.get() !== null
+  if (isOpen && (source === null ? !isOwnPreferred : source === openSource)) return
   try {
     const definition = source === null ? loadLastExperiment() : await loadExperimentSource(source)
     if (signal.aborted) return
