@@ -4,11 +4,12 @@
 import { range } from 'd3-array'
 import { IDBFactory } from 'fake-indexeddb'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { listImageIds } from '#content/lessons/image-text.ts'
+import { createImageId, listImageIds } from '#content/lessons/image-text.ts'
 import { micros } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { encodeAssignmentLink } from '#features/homework/data/assignment.ts'
 import {
   closeTab,
   focusTab,
@@ -73,6 +74,42 @@ test('an untouched tab does not bring back a deleted run, but an edit does', asy
   expect(await listRuns(reloaded)).toEqual([])
   rename(reloaded, 'Edited')
   expect(await listRuns(reloaded)).toEqual([['Edited', undefined]])
+})
+
+async function backUp(tab: Tab): Promise<string> {
+  await tab.downloadBackup()
+  return new Blob([tab.download.mock.lastCall?.[1] ?? '']).text()
+}
+
+test('a backup has the images of lessons, undo histories, drafts and links, and storage keeps the others', async () => {
+  const browser = await openTab()
+  const { EMPTY_DRAFT, takeImages } = browser
+  const listLessons = () => browser.savedLessonStore.getState().all ?? []
+  const toUrl = (name: string) => `data:image/png;base64,${btoa(name)}`
+  const toFile = (name: string) => `---\ntitle: ${name}\n---\n\n## One\n\n![A picture](${toUrl(name)})\n`
+  const used = ['shown', 'undo', 'redo', 'draft', 'set aside', 'link']
+  const ids = Object.fromEntries([...used, 'deleted'].map((name) => [name, browser.addLesson(toFile(name))]))
+  // The edit leaves part of the image's ID in place, so no patch has all of it.
+  browser.updateLesson(ids['undo'] ?? '', takeImages(toFile('undo')).replace('[image-', '[imago-'))
+  const redone = browser.addLesson('Empty')
+  browser.updateLesson(redone, takeImages(toFile('redo')))
+  browser.undoOrRedoLesson(redone, 'undo')
+  const toDraft = (name: string) => ({ ...EMPTY_DRAFT, ownLessons: [takeImages(toFile(name))] })
+  Object.assign(localStorage, {
+    'whitewater.homework.draft': JSON.stringify(toDraft('draft')),
+    'whitewater.homework.draft.a': JSON.stringify(toDraft('set aside')),
+    'whitewater.assignment.a': JSON.stringify({ link: await encodeAssignmentLink(toDraft('link')) }),
+    [`whitewater.page-contents.${ids['deleted']}`]: '{"title":"deleted"}',
+  })
+  await backUp(browser)
+  for (const lesson of listLessons())
+    if (![ids['shown'], ids['undo'], redone].includes(lesson.id)) browser.removeLesson(lesson)
+  const backup = await backUp(browser)
+  expect(Object.values(JSON.parse(backup).work.images).sort()).toEqual(used.map(toUrl).sort())
+  expect(backup).not.toContain('deleted')
+  expect(Object.values(await browser.readImages([createImageId(toUrl('deleted'))]))).toEqual([
+    toUrl('deleted'),
+  ])
 })
 
 const findWords = (value: unknown): string[] => JSON.stringify(value ?? '').match(/word\d+x/g) ?? []
@@ -218,8 +255,7 @@ test.for(SEEDS)(
           tabs[side] = withEditors(await openTab(random.chance(50) ? tab : undefined))
         },
         async backUp() {
-          await tab.downloadBackup()
-          const backup = await new Blob([tab.download.mock.lastCall?.[1] ?? '']).text()
+          const backup = await backUp(tab)
           backups.push(backup)
           const words = findWords(backup)
           const homework = findWords(work['homework'])

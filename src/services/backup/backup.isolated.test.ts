@@ -257,34 +257,18 @@ test('a restore renames no lesson, and an older version keeps its date and says 
   expect(office.listLessons().find(({ text }) => text.endsWith('shared'))?.savedAt).toBe(savedAt)
 })
 
-test('a backup has the images of lessons, undo histories, drafts and links, and storage keeps the others', async () => {
-  const browser = await openBrowser('empty')
-  const { encodeAssignmentLink } = await import('#features/homework/data/assignment.ts')
-  const { EMPTY_DRAFT } = await import('#features/homework/data/draft.ts')
-  const { takeImages } = await import('../lessons/images.ts')
-  const toUrl = (name: string) => `data:image/png;base64,${btoa(name)}`
-  const toFile = (name: string) => titled(name, `\n## One\n\n![A picture](${toUrl(name)})\n`)
-  const used = ['shown', 'undo', 'redo', 'draft', 'set aside', 'link']
-  const ids = Object.fromEntries([...used, 'deleted'].map((name) => [name, browser.addLesson(toFile(name))]))
-  // The edit leaves part of the image's ID in place, so no patch has all of it.
-  browser.updateLesson(ids['undo'] ?? '', takeImages(toFile('undo')).replace('[image-', '[imago-'))
-  const redone = browser.addLesson('Empty')
-  browser.updateLesson(redone, takeImages(toFile('redo')))
-  browser.undoOrRedoLesson(redone, 'undo')
-  const toDraft = (name: string) => ({ ...EMPTY_DRAFT, ownLessons: [takeImages(toFile(name))] })
-  Object.assign(localStorage, {
-    'whitewater.homework.draft': JSON.stringify(toDraft('draft')),
-    'whitewater.homework.draft.a': JSON.stringify(toDraft('set aside')),
-    'whitewater.assignment.a': JSON.stringify({ link: await encodeAssignmentLink(toDraft('link')) }),
-    [`whitewater.page-contents.${ids['deleted']}`]: '{"title":"deleted"}',
-  })
-  await browser.backUp()
-  for (const lesson of browser.listLessons())
-    if (![ids['shown'], ids['undo'], redone].includes(lesson.id)) browser.removeLesson(lesson)
-  const backup = await browser.backUp()
-  expect(Object.values(JSON.parse(backup).work.images).sort()).toEqual(used.map(toUrl).sort())
-  expect(backup).not.toContain('deleted')
-  expect((await browser.dump()).images).toHaveLength(used.length + 1)
+test('a lesson that the backup has retitled does not take the name of another', async () => {
+  const office = await openBrowser('empty')
+  const id = office.addLesson(titled('Draft'))
+  const oldBackup = await office.backUp()
+  office.updateLesson(id, titled('Week 1', 'retitled'))
+  const backup = await office.backUp()
+  const home = await openBrowser('empty')
+  await home.restore(oldBackup)
+  const own = home.addLesson(titled('Week 1'))
+  await home.restore(backup)
+  const label = (id: string) => home.labelSavedLesson(home.findSavedLesson(id) ?? expect.unreachable())
+  expect([own, id].map(label)).toEqual(['Week 1', 'Week 1 (2)'])
 })
 
 test('a lesson that was received, and is at another step in the backup, is listed once', async () => {

@@ -177,11 +177,9 @@ async function addLessons(lessons: readonly SavedLesson[]): Promise<boolean> {
     const isConflict = namesake && pickNewer(namesake, backedUp, ({ version }) => version) === null
     const lesson = isConflict ? toSecondVersion(backedUp) : backedUp
     const own = records.find(({ id }) => id === lesson.id)
-    const createdAt = own
-      ? own.createdAt
-      : titles.has(peekLessonTitle(lesson.text))
-        ? nextTime + i
-        : lesson.createdAt
+    const title = peekLessonTitle(lesson.text)
+    const isListed = own !== undefined && peekLessonTitle(own.text) === title
+    const createdAt = isListed ? own.createdAt : titles.has(title) ? nextTime + i : lesson.createdAt
     return lessonRepository.save({ ...lesson, createdAt }, getCopyId(lesson), { hasEdits: false })
   })
   return (await Promise.all(saves)).every(({ problem }) => problem === null)
