@@ -21,7 +21,7 @@ import {
   serverButton,
   settled,
 } from '../support/app.ts'
-import { presentLesson, returnButton } from '../support/presentation.ts'
+import { choosePresentationTool, presentLesson, returnButton } from '../support/presentation.ts'
 import { expect, test } from '../support/test.ts'
 
 /** Opens a paused cluster with a leader, crashes S1, and returns what the page then shows. */
@@ -375,10 +375,15 @@ test('the toast about saved work leaves a phone’s header free, and the work is
   await expect(page.getByRole('region', { name: 'Your earlier work' })).toBeInViewport({ ratio: 1 })
 })
 
-test('a run that is improvised on a slide is under Scenarios afterward', async ({ page }) => {
+test('a run that is improvised on a slide, or in What if… there, is under Scenarios afterward', async ({
+  page,
+}) => {
   await presentLesson(page, 'two-leaders', 2)
   await click(page.getByRole('button', { name: 'Crash the leader' }))
   await click(returnButton(page))
+  await choosePresentationTool(page, 'What if…')
+  await click(page.getByRole('button', { name: 'Send a command' }))
+  await click(page.getByRole('button', { name: 'Back to the lecture' }))
   await openApp(page)
-  expect(await readSavedNames(page)).toEqual([expect.stringMatching(/^Two leaders.* · ./)])
+  expect(await readSavedNames(page)).toEqual(Array(2).fill(expect.stringMatching(/^Two leaders.* · ./)))
 })

@@ -23,7 +23,7 @@ export interface ServerStatus {
 }
 
 /** A server's status, last log entry and latest configuration. */
-interface ServerLogSummary extends ServerStatus {
+export interface ServerLogSummary extends ServerStatus {
   readonly lastIndex: LogIndex
   readonly lastTerm: Term
   /**

@@ -19,6 +19,7 @@ import {
   isRunningLeader,
   type QuorumCount,
   runningLeaders,
+  type ServerLogSummary,
   type ServerSummary,
 } from './cluster.ts'
 

@@ -37,7 +37,7 @@ import { useSpeakerWindowConnection } from './speaker/connection.ts'
 import { usePresentationCommands } from './use-presentation-commands.ts'
 import './presentation.css'
 import '#ui/lesson/present-mode/present-mode.css'
-import { keepImprovisedRuns } from './control/improvised-runs.ts'
+import { keepImprovisedRuns } from '#services/lesson-player/improvised-runs.ts'
 
 /**
  * Present mode, as the audience sees it. Shows the run as slides for a projector, above controls that fade while the

@@ -2,11 +2,13 @@ import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
-import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
+import { keepEditsOnSlides } from '#services/lesson-player/improvised-runs.ts'
+import { type ComparisonOptions, isPresenting } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useDeep } from '#ui/components/hooks/use-deep.ts'
 import { type Changes, describeChanges } from './claims/changes.ts'
 import type { Outcome, RunDifferencesSoFar } from './claims/outcome.ts'
+import { hasOwnChanges } from './state/actions.ts'
 import { autosaveRunComparison, closeIfOutdated } from './state/autosave.ts'
 import { describeShownOutcomes, type RunComparison, startRunComparison } from './state/comparison.ts'
 
@@ -44,6 +46,7 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
     if (whatIf.savedState !== undefined && closeIfOutdated(original)) return
     const started = startRunComparison(original, whatIf, startSimulationWorker)
     const stopAutosave = autosaveRunComparison(started, whatIf)
+    keepEditsOnSlides(started.variant, original, () => isPresenting() && hasOwnChanges(started.variant))
     setComparison(started)
     return () => {
       setComparison(null)

@@ -1,60 +1,68 @@
 // Returning to a slide undoes what the presenter has done to its cluster. That run is saved as a scenario of its own,
 // which the Scenarios dialog lists.
 
-import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { ENGINE_VERSION, MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { getOriginalScenario } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getScenarioViewStateAtTime, getViewStateToSave } from '#engine/client/run/view-state.ts'
-import { getCurrentStep, getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
-import { getStepLabel } from '#services/lesson-player/outline.ts'
-import { sanitizeNameInput } from '#services/persistence/names.ts'
-import { createRandomId } from '#services/persistence/random.ts'
+import { sanitizeNameInput } from '../persistence/names.ts'
+import { warnIfSaveFails } from '../persistence/open-scenario.ts'
+import { createRandomId } from '../persistence/random.ts'
 import {
   type SavedScenario,
   scenarioRepository,
   serializeEditJournal,
   serializeScenarioCompact,
-} from '#services/persistence/scenario-repository.ts'
+} from '../persistence/scenario-repository.ts'
+import { getCurrentStep, getLessonStore, isLessonSuspended } from './lesson-state.ts'
+import { getStepLabel } from './outline.ts'
 
 /** Saves every run that is improvised on a slide from now on. Later calls do nothing. */
 export const keepImprovisedRuns = memoizePerRun((run): object => {
-  /** The run since the presenter has left the slide. */
-  let improvised: SavedScenario | null = null
+  keepEditsOnSlides(run, run, () => isLessonSuspended(run, getLessonStore(run).getState()))
+  return {}
+})
+
+/**
+ * Saves a run after each edit that leaves it `isImprovised`.
+ * @param presented The run that has the slides. It is another if `run` is the variant of a comparison.
+ */
+export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => boolean): void {
+  let latest: SavedScenario | null = null
+  let isAway = false
   let isChanging = false
-  const save = (record: SavedScenario, isUpdate: boolean) =>
-    void trackWork(scenarioRepository.save(record, `${record.id}-copy`, { isUpdate }))
+  const save = (record: SavedScenario, isUpdate = false) => {
+    latest = record
+    void trackWork(
+      warnIfSaveFails(record.id, scenarioRepository.save(record, `${record.id}-copy`, { isUpdate })),
+    )
+  }
   run.state.subscribe(({ operations }, before) => {
     if (operations === before.operations || isChanging) return
     isChanging = true
     const view = encodeBookmark(getScenarioViewStateAtTime(run.player.now, before))
     // The way back to the slide may take several undos, and a goal may yet accept the edit as a move.
     queueMicrotask(() => {
+      const wasAway = isAway
+      const lastOperation = run.state.getState().operations.at(-1)
       isChanging = false
-      const state = getLessonStore(run).getState()
-      // The simulator itself saves its own scenario, for as long as that has the edits.
-      const isSavedAtOnce = !explainsScenario(state.lesson)
-      if (isLessonSuspended(run, state)) {
-        improvised = toRecord(run, improvised)
-        if (isSavedAtOnce) save(improvised, false)
-      } else if (improvised !== null) {
-        const hasReturned = run.state.getState().operations.at(-1) === 'undo'
-        if (hasReturned) save({ ...improvised, view, savedAt: improvised.savedAt + 1 }, isSavedAtOnce)
-        improvised = null
-      }
+      isAway = isImprovised()
+      const continued = wasAway || lastOperation === 'redo' ? latest : null
+      if (isAway) save(toRecord(run, continued ?? { id: createRandomId(), name: nameAfterSlide(presented) }))
+      // Reopening is to show the moment at which the presenter went back.
+      else if (continued !== null && lastOperation === 'undo')
+        save({ ...continued, view, savedAt: continued.savedAt + 1 }, true)
     })
   })
-  return {}
-})
+}
 
-function toRecord(run: Run, earlier: SavedScenario | null): SavedScenario {
+function toRecord(run: Run, { id, name }: Pick<SavedScenario, 'id' | 'name'>): SavedScenario {
   const edits = run.state.getState()
-  const name = earlier?.name ?? nameAfterSlide(run)
   const original = serializeScenarioCompact({ ...getOriginalScenario(edits), name })
   return {
-    id: earlier?.id ?? createRandomId(),
+    id,
     name,
     servers: edits.scenario.servers,
     acts: edits.scenario.script.length,
@@ -74,5 +82,10 @@ function nameAfterSlide(run: Run): string {
   const step = getCurrentStep(state)
   const slide = step === undefined ? '' : getStepLabel(step)
   const room = Math.max(MAX_SCENARIO_NAME_LENGTH / 2, MAX_SCENARIO_NAME_LENGTH - slide.length - 3)
-  return sanitizeNameInput([state.lesson.title.slice(0, room), slide].filter(Boolean).join(' · '))
+  const lecture = shorten(state.lesson.title || run.state.getState().scenario.name, room)
+  return sanitizeNameInput(shorten([lecture, slide].filter(Boolean).join(' · '), MAX_SCENARIO_NAME_LENGTH))
 }
+
+/** Does not cut a surrogate pair in two. */
+const shorten = (text: string, length: number): string =>
+  text.length > length ? `${text.slice(0, length - 1).replace(/[\s\ud800-\udbff]$/, '')}…` : text

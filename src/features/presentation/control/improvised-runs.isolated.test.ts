@@ -4,14 +4,14 @@ import { serverId } from '#core/base/ids.ts'
 import { stubAnimationFrames } from '#engine/client/run/testing/animation-frames.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
-import { addIntervention } from '#services/actions/edit.ts'
+import { addIntervention, redoEdit } from '#services/actions/edit.ts'
 import { createLessonRun } from '#services/lesson-player/detour.ts'
+import { keepImprovisedRuns } from '#services/lesson-player/improvised-runs.ts'
 import { jumpToStep, startLesson } from '#services/lesson-player/lesson-state.ts'
 import { loadLesson } from '#services/lessons/load-lesson.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
 import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { startPresenting } from '#services/ui-state/ui-store.ts'
-import { keepImprovisedRuns } from './improvised-runs.ts'
 import { returnToPresentation } from './navigation.ts'
 
 stubAnimationFrames()
@@ -80,14 +80,20 @@ test('each run that is improvised on a slide is kept at once, and finally where 
 test('a long title leaves room for the slide’s', async () => {
   const { crash } = await present({ title: 'a'.repeat(80) })
   await crash(1)
-  expect(await listKept()).toMatchObject([{ name: `${'a'.repeat(70)} · Slide 2` }])
+  expect(await listKept()).toMatchObject([{ name: `${'a'.repeat(69)}… · Slide 2` }])
 })
 
-test('a run in the simulator, which saves it anyway, gets a copy only when its edits are undone', async () => {
-  const { run, crash, settle } = await present({ id: '' })
+test('Redo after going back continues the same run', async () => {
+  const { run, crash, settle } = await present({})
   const script = await crash(1)
-  expect(await listKept()).toEqual([])
-  returnToPresentation(run)
-  await settle()
+  for (const act of [returnToPresentation, redoEdit, returnToPresentation]) {
+    act(run)
+    await settle()
+  }
+  expect(await listKept()).toMatchObject([{ script }])
+})
+
+test('a run on a scenario’s own slide is kept at once too, since a reload forgets the slide', async () => {
+  const script = await (await present({ id: '' })).crash(1)
   expect(await listKept()).toMatchObject([{ script }])
 })

@@ -23,14 +23,17 @@ import {
 import type { RunComparison } from './comparison.ts'
 import { restoreSavedRunComparison } from './persistence.ts'
 
+/** Whether the user has changed the variant, beyond any intervention that the comparison opened with. */
+export const hasOwnChanges = (variant: Run): boolean =>
+  variant.state.getState().operations.length > (activeComparison()?.intervention === undefined ? 0 : 1)
+
 /**
  * Ends the what-if comparison and restores the playback position and selection from when it started. A slide that the
  * presenter has not changed is shown at its own moment, even if it was still playing then. A toast offers the user's
  * changes again, unless it would cover a slide.
  */
 export function cancelRunComparison({ original, variant, initialView }: RunComparison): void {
-  const openingEditCount = activeComparison()?.intervention === undefined ? 0 : 1
-  const hasChanges = variant.state.getState().operations.length > openingEditCount
+  const hasChanges = hasOwnChanges(variant)
   pausePlayback(original)
   endComparison()
   // A detour's comparison is not saved.
