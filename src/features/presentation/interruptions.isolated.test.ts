@@ -18,6 +18,7 @@ import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { openWhy } from '#services/actions/why.ts'
 import { createLessonRun, interruptWithDetour } from '#services/lesson-player/detour.ts'
 import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
+import { keepImprovisedRuns } from '#services/lesson-player/improvised-runs.ts'
 import {
   getCurrentStep,
   getLessonStore,
@@ -25,6 +26,7 @@ import {
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { loadLesson, resolveLessonStep } from '#services/lessons/load-lesson.ts'
+import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { endComparison, startPresenting, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   advancePresentation,
@@ -169,6 +171,7 @@ test.for(CASES)(
   async ({ lecture, seed }) => {
     const random = new RandomSequence(seed, RandomPurpose.Search, 0)
     const [rehearsal, live] = [await present(lecture), await present(lecture)]
+    keepImprovisedRuns(rehearsal)
     for (let isOver = false; !isOver;) {
       const expected = await watch(rehearsal)
       await play(live, random.pick([0, 500, 1500]))
@@ -186,5 +189,6 @@ test.for(CASES)(
       isOver = expected.isFinished
       for (const run of [rehearsal, live]) advancePresentation(run)
     }
+    expect((await scenarioRepository.all()).records, 'merely presenting saves no run').toEqual([])
   },
 )

@@ -115,6 +115,10 @@ test('an older backup takes back no later edit but offers its own version, and b
   await expect.poll(() => listTexts().sort()).toEqual(['Deleted', 'Edited', 'Edited again'])
   await browser.restore(backup)
   expect(browser.getToast()?.text).not.toContain(sourceText('backupLessonsOlder'))
+  browser.updateLesson(browser.listLessons().find(({ isFromBackup }) => isFromBackup)?.id ?? '', 'Reused')
+  await browser.restore(backup)
+  browser.getToast()?.action?.run()
+  await expect.poll(() => listTexts().sort()).toEqual(['Deleted', 'Edited', 'Edited again', 'Reused'])
 })
 
 test('a slow restore shows its progress, and canceling it changes nothing', async () => {

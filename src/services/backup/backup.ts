@@ -12,6 +12,7 @@ import { loadSavedLessons, peekLessonTitle, savedLessonStore } from '../lessons/
 import { STORAGE_TIMEOUT_MS, withTimeout } from '../persistence/database.ts'
 import { markInFile } from '../persistence/filed-work.ts'
 import { downloadFile } from '../persistence/files.ts'
+import { createRandomId } from '../persistence/random.ts'
 import type { StoredRecord } from '../persistence/repository.ts'
 import { type SavedScenario, scenarioRepository } from '../persistence/scenario-repository.ts'
 import { pickNewer } from '../persistence/version-vector.ts'
@@ -101,7 +102,12 @@ function confirmRestore(work: BackedUpWork): void {
   const lessonOffer = {
     notice: t(/* id: backupLessonsOlder */ 'Lessons that you have edited since keep those edits.'),
     label: t('Add their older versions'),
-    run: () => void trackWork(addLessons(olderLessons.map(toSecondVersion)).then(loadSavedLessons)),
+    run: () =>
+      void trackWork(
+        addLessons(olderLessons.map((lesson) => toSecondVersion(lesson, `my-${createRandomId()}`))).then(
+          loadSavedLessons,
+        ),
+      ),
   }
   const summary = joinSentences(
     t(/* id: backupRestored */ 'The backup is added to your work.'),
@@ -160,9 +166,9 @@ async function addScenario(backedUp: SavedScenario): Promise<boolean> {
 }
 
 /** Returns a backup's lesson as one that stands beside the browser's own version. */
-const toSecondVersion = (lesson: SavedLesson): SavedLesson => ({
+const toSecondVersion = (lesson: SavedLesson, id: string): SavedLesson => ({
   ...lesson,
-  id: getCopyId(lesson),
+  id,
   isFromBackup: true,
 })
 
@@ -175,7 +181,7 @@ async function addLessons(lessons: readonly SavedLesson[]): Promise<boolean> {
   const saves = oldestFirst.map((backedUp, i) => {
     const namesake = records.find(({ id }) => id === backedUp.id)
     const isConflict = namesake && pickNewer(namesake, backedUp, ({ version }) => version) === null
-    const lesson = isConflict ? toSecondVersion(backedUp) : backedUp
+    const lesson = isConflict ? toSecondVersion(backedUp, getCopyId(backedUp)) : backedUp
     const own = records.find(({ id }) => id === lesson.id)
     const title = peekLessonTitle(lesson.text)
     const isListed = own !== undefined && peekLessonTitle(own.text) === title
