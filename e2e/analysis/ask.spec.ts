@@ -43,7 +43,7 @@ test('an entry on a majority can still be lost or committed, and the page shows 
   const watch = async (link: string, titleId: string, outcome: Locator) => {
     await click(entryOnS1(logGrid(page), '2:'))
     await expect(why).toContainText('y←2 is not committed, and can still be lost.')
-    await expect(why).toContainText('S5 could become the leader without it')
+    await expect(why).toContainText('S5 could become the leader without y←2')
     await why.getByRole('button', { name: link }).click()
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(
       sourceText(titleId, { index: 2, term: 2 }),
