@@ -382,7 +382,7 @@ test('a run that is improvised on a slide, or in What if… there, is under Scen
   await click(page.getByRole('button', { name: 'Crash the leader' }))
   await click(returnButton(page))
   await choosePresentationTool(page, 'What if…')
-  await click(page.getByRole('button', { name: 'Send a command' }))
+  await click(page.getByRole('button', { name: 'Heal the network' }))
   await click(page.getByRole('button', { name: 'Back to the lecture' }))
   await openApp(page)
   expect(await readSavedNames(page)).toEqual(Array(2).fill(expect.stringMatching(/^Two leaders.* · ./)))
