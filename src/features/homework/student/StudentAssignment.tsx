@@ -237,7 +237,7 @@ function Overview({
             )}
           </div>
           {isAtRisk && (
-            <p className="notice" role="note">
+            <p className="notice">
               {t(
                 /* id: answersAtRisk */ 'Your latest answers are saved only in this browser, which may delete them.',
               )}
