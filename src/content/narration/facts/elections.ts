@@ -463,14 +463,11 @@ function explainPreVote({ isRepeat, waited, forced }: FactOfKind<'PreVoteStarted
 
 function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
   switch (reason.kind) {
-    case 'NoQuorum':
-      if (reason.heard === null)
-        return [
-          claim('heardTooFew', 'It heard from too few servers.'),
-          claim('heardTooFew', 'It did not hear from a majority within an election timeout.'),
-        ]
+    case 'NoQuorum': {
+      const summary = claim('heardTooFew', 'It heard from too few servers.')
+      if (reason.heard === null) return simpleReason(summary)
       return [
-        claim('heardTooFew', 'It heard from too few servers.'),
+        summary,
         reason.heard.length === 0
           ? claim('heardNobody', 'It did not hear from any other voter within an election timeout.')
           : claim(
@@ -479,6 +476,7 @@ function explainStepDown(reason: FactOfKind<'SteppedDown'>['why']): Reason {
               { servers: reason.heard },
             ),
       ]
+    }
     case 'Removed':
       return [
         claim('isNotMember', 'It is no longer a member.'),
