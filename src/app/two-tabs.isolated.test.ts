@@ -76,6 +76,18 @@ test('an untouched tab does not bring back a deleted run, but an edit does', asy
   expect(await listRuns(reloaded)).toEqual([['Edited', undefined]])
 })
 
+test('an untouched tab adds no deleted edit to the older version that a backup has restored', async () => {
+  const first = await openTab()
+  rename(first, 'Old')
+  const backup = await backUp(first)
+  rename(first, 'Deleted')
+  await settleTab(first)
+  const second = await openTab()
+  await second.deleteSavedScenario(second.getOpenScenarioId(second.run))
+  await second.restoreBackup(new File([backup], 'backup.json'))
+  expect(await listRuns(await closeTab(first))).toEqual([['Old', undefined]])
+})
+
 async function backUp(tab: Tab): Promise<string> {
   await tab.downloadBackup()
   return new Blob([tab.download.mock.lastCall?.[1] ?? '']).text()

@@ -229,10 +229,10 @@ export class DocumentRepository<T extends StoredRecord> {
         // Try the record's own ID, then that of its copy, and then random ones.
         for (let id = record.id; ; id = id === record.id ? copyId : createRandomId()) {
           const stored: unknown = await store.get(id)
-          if (stored === undefined && isUpdate) return null
-          const merged =
-            stored === undefined ? record : this.schema.isValid(stored) && this.schema.merge(record, stored)
-          if (!merged) continue
+          const merged = this.mergeInto(stored, record)
+          if (merged === null) continue
+          // The record was deleted, and a backup may have put an older one in its place.
+          if (isUpdate && !this.hasEdits(stored, record)) return null
           if (merged !== stored) await store.put({ ...merged, id })
           return id
         }
@@ -243,6 +243,17 @@ export class DocumentRepository<T extends StoredRecord> {
     } catch (error) {
       return { id: record.id, problem: toStorageProblem(error) }
     }
+  }
+
+  /** Returns what to put in place of a value in the database, or `null` if the record needs another ID. */
+  private mergeInto(stored: unknown, record: T): T | null {
+    if (stored === undefined) return record
+    return this.schema.isValid(stored) ? this.schema.merge(record, stored) : null
+  }
+
+  /** Whether a value in the database has all of a record's edits, whichever was saved later. */
+  private hasEdits(stored: unknown, record: T): boolean {
+    return this.schema.isValid(stored) && this.schema.merge(stored, { ...record, savedAt: 0 }) === stored
   }
 
   /**
