@@ -17,6 +17,7 @@ import {
   type CommitRecoveryPlan,
   findSmallestCommitRecoveryPlan,
 } from './commit-recovery.ts'
+import { runElectionTrial, tryElection } from './election-trial.ts'
 import {
   type ForkedSimulation,
   type ForkedSimulationScript,
@@ -67,9 +68,8 @@ interface ElectionAnswer {
 
 /** Simulates `server` starting an election from the saved state `fork`, and reports whether it wins. */
 export function simulateElection(fork: SimulationForkPoint, server: ServerId): ElectionAnswer {
-  const future = fork.createFuture()
-  const wins = future.elect(server)
-  return { kind: 'election', wins, future: future.toScript() }
+  const { trial, script } = tryElection(() => fork.createFuture(), server)
+  return { kind: 'election', wins: trial.wins, future: script }
 }
 
 /** Whether an entry can still be committed. */
@@ -109,7 +109,8 @@ function tryToCommitEntry(
 ): boolean {
   const timeout = TIMEOUTS_TO_WAIT.forEntry * maxElectionTimeoutOrRoundTripMicros(future.world)
   const isDecided = (world: World) => getEntryCommitOutcome(world, entry) !== 'open'
-  for (const action of actions) if (action.kind === 'Elect' && !future.elect(action.server)) return false
+  for (const action of actions)
+    if (action.kind === 'Elect' && !runElectionTrial(future, action.server).trial.wins) return false
   if (actions.some(({ kind }) => kind === 'Command')) {
     const hasLeader = ({ hosts }: World) => findLeaderHost(hosts) !== null
     if (!future.runUntil((world) => hasLeader(world) || isDecided(world), timeout)) return false

@@ -1,4 +1,5 @@
 import type { Micros, ServerId } from '#core/base/ids.ts'
+import { subsets } from '#core/base/subsets.ts'
 import { type ClusterSummary, countVotersTowardQuorum, currentLeader, isQuorum } from '../queries/cluster.ts'
 import { summarizeCluster } from '../queries/world.ts'
 import type { ForkedSimulation, ForkedSimulationScript, SimulationForkPoint } from './forked-simulation.ts'
@@ -121,17 +122,6 @@ const addAlternative = <Action>(
   plan: CommitRecoveryPlan<Action>,
   actions: readonly Action[],
 ): CommitRecoveryPlan<Action> => ({ ...plan, alternatives: [...plan.alternatives, actions] })
-
-/** Yields all subsets, ordered by size and then lexicographically. */
-function* subsets<T>(all: readonly T[]): Generator<readonly T[]> {
-  for (let size = 0; size <= all.length; size++) yield* subsetsOfSize(all, size)
-}
-
-function* subsetsOfSize<T>(all: readonly T[], size: number): Generator<readonly T[]> {
-  if (size === 0) return yield []
-  for (const [i, item] of all.entries())
-    for (const laterItems of subsetsOfSize(all.slice(i + 1), size - 1)) yield [item, ...laterItems]
-}
 
 /** Whether a set of recovery actions is free of contradictions and leaves a quorum of servers running. */
 function isWorthTrying(

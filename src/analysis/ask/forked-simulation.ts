@@ -1,11 +1,15 @@
-import { MANUAL_CLIENT_ID, type Micros, millis, type ServerId } from '#core/base/ids.ts'
+import { MANUAL_CLIENT_ID, type Micros, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { type Host, isHostRunning, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
+import { isHeld } from '#core/simulation/cluster/message-progress.ts'
+import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import { getWorldPosition } from '#core/simulation/history/position.ts'
-import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
+import { MAX_EDITED_TIMEOUT } from '#core/simulation/model/edit.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { toLatencyRange } from '#core/simulation/model/topology.ts'
 import { World } from '#core/simulation/world.ts'
-import { isLeaderHost, listNetworkLinkOverrides } from '../queries/world.ts'
+import { listNetworkLinkOverrides } from '../queries/world.ts'
 
 /** One simulated continuation of a run: the interventions that reproduce it, and its end time. */
 export interface ForkedSimulationScript {
@@ -70,25 +74,30 @@ export class ForkedSimulation {
     this.world.restore(state)
   }
 
-  /** Adds an intervention to the script, and runs the simulation until the intervention has been applied. */
-  intervene(intervention: Intervention): void {
-    const { world, script } = this
-    const isImmediate = world.eventCount === this.eventCountAtFork
-    // Round later interventions up to whole milliseconds to keep the script readable.
-    const at = isImmediate ? this.fork.at : nextWholeMillisecond(world.now)
-    script.push({ ...getWorldPosition(world, at), act: intervention })
-    while (world.interventionCount < script.length && world.advance());
+  /** The simulated time that this future has reached. */
+  get now(): Micros {
+    return Math.max(this.world.now, this.fork.at) as Micros
   }
 
-  /**
-   * Drops messages that are in flight at the fork. Call this before any other method. No simulated time passes, so the
-   * next intervention also happens at the time of the fork.
-   */
-  dropAtFork(messages: readonly MessageId[]): void {
-    for (const { from, to, n, copy } of messages) {
-      this.intervene({ kind: 'Drop', message: { from, to, n, copy } })
-      this.eventCountAtFork = this.world.eventCount
-    }
+  /** Adds an intervention to the script, and runs the simulation until the intervention has been applied. */
+  intervene(intervention: Intervention): void {
+    const isImmediate = this.world.eventCount === this.eventCountAtFork
+    // Round later interventions up to whole milliseconds to keep the script readable.
+    this.interveneAt(isImmediate ? this.fork.at : nextWholeMillisecond(this.world.now), intervention)
+  }
+
+  /** Like `intervene`, but no time passes, and no other event comes first. */
+  interveneNow(intervention: Intervention): void {
+    const isAtFork = this.world.eventCount === this.eventCountAtFork
+    this.interveneAt(this.now, intervention)
+    if (isAtFork) this.eventCountAtFork = this.world.eventCount
+  }
+
+  /** Like `intervene`, but at a given time, which must not be in the past. */
+  interveneAt(at: Micros, act: Intervention): void {
+    const { world, script } = this
+    script.push({ ...getWorldPosition(world, at), act })
+    while (world.interventionCount < script.length && world.advance());
   }
 
   /**
@@ -108,7 +117,7 @@ export class ForkedSimulation {
   /** Runs until `condition` holds. Returns false if `timeout` (µs), the event budget or the simulation ends first. */
   runUntil(condition: (world: World) => boolean, timeout: number): boolean {
     const { world, fork } = this
-    const deadline = Math.max(world.now, fork.at) + timeout
+    const deadline = this.now + timeout
     while (!condition(world)) {
       if (fork.eventsLeft <= 0 || world.nextAt() > deadline || !world.advance()) return false
       fork.eventsLeft--
@@ -117,33 +126,32 @@ export class ForkedSimulation {
   }
 
   /**
-   * Forces election timeouts on a server and returns whether it wins. Several attempts may be needed, because
-   * the other servers may already have voted in the next term.
+   * Executes the next event. If an election timer other than the candidate's would run out then, it turns that timer
+   * back instead. Returns false if no event comes by the `deadline` (µs).
    */
-  elect(id: ServerId): boolean {
+  advanceWithoutTimeouts(deadline: number, candidate?: ServerId): boolean {
     const { world } = this
-    const host = world.hostOf(id)
-    if (host === undefined) return false
-    // A server that already acts as leader may have been deposed without knowing it, so it must win a later term.
-    const termAlreadyLed = isLeaderHost(host) ? host.server.currentTerm : null
-    const hasWon = () =>
-      isLeaderHost(host) && (termAlreadyLed === null || host.server.currentTerm > termAlreadyLed)
-    for (let i = 0; i < MAX_ELECTION_ATTEMPTS && !hasWon(); i++) {
-      this.intervene({ kind: 'TimeOut', server: id })
-      const waitForVotesMicros = Math.max(world.settings.electionTimeoutMin / 2, maxRoundTripMicros(world))
-      this.runUntil(hasWon, waitForVotesMicros)
-    }
-    return hasWon()
+    const at = world.nextAt()
+    if (at > deadline) return false
+    const rival = world.hosts.find((host) => host.id !== candidate && isElectionDue(host, at))
+    if (rival === undefined) return world.advance()
+    const remaining = micros(Math.min(world.settings.electionTimeoutMax, MAX_EDITED_TIMEOUT))
+    this.interveneAt(at, { kind: 'SetTimer', server: rival.id, remaining })
+    return true
   }
 
   /** Returns the interventions since the fork, and the time that the simulation has reached. */
   toScript(): ForkedSimulationScript {
-    const { world, script, pastScriptLength, fork } = this
-    return { script: script.slice(pastScriptLength), until: Math.max(world.now, fork.at) as Micros }
+    return { script: this.script.slice(this.pastScriptLength), until: this.now }
   }
 }
 
-const MAX_ELECTION_ATTEMPTS = 6
+const isElectionDue = (host: Host, at: Micros): boolean =>
+  isHostRunning(host) && host.server.electionDue <= simulationTimeToHostClock(host.clock, at)
+
+/** Lists the messages in flight that a future can wait for, which are those that the user does not hold. */
+export const listMovingMessages = ({ network }: WorldState): InFlightMessage[] =>
+  network.inFlight.all().filter((flight) => !isHeld(flight))
 
 const nextWholeMillisecond = (time: Micros): Micros => millis(Math.floor(time / 1000) + 1)
 

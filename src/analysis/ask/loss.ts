@@ -8,6 +8,7 @@ import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import { HEAL_NETWORK } from '#core/simulation/model/script-builders.ts'
 import { findLeaderHost, getEntryCommitOutcome, isLogBehind, logHasEntry } from '../queries/world.ts'
+import { runElectionTrial } from './election-trial.ts'
 import {
   type ForkedSimulation,
   type ForkedSimulationScript,
@@ -67,7 +68,7 @@ function tryEachWinner(
   for (const { candidate, needsPowerCut } of attempts) {
     if (fork.isBudgetExhausted) return null
     const future = fork.createFuture()
-    future.dropAtFork(dropped)
+    for (const message of dropped) future.interveneNow({ kind: 'Drop', message })
     if (needsPowerCut) cutPower(future, hosts)
     if (tryToOverwrite(future, candidate.id, entry))
       return { future: future.toScript(), leader: candidate.id }
@@ -97,7 +98,7 @@ function tryToOverwrite(future: ForkedSimulation, winner: ServerId, entry: Entry
   if (!isLeading()) {
     connectVoters(future, winnerHost)
     // Connecting the voters runs the simulation, so check again whether an election is needed.
-    if (!isLeading() && !future.elect(winner)) return false
+    if (!isLeading() && !runElectionTrial(future, winner).trial.wins) return false
   }
   // The winner must commit an entry of its own term at or after the target index.
   const length = Math.max(winnerHost.server.log.length + 1, entry.index)

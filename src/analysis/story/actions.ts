@@ -1,5 +1,6 @@
 // One action of the user's can take several events. A stroke drops the messages in its way and then cuts each link, and
-// a crash between appending and sending drops the requests first. Those drops are not told.
+// a crash between appending and sending drops the requests first. Those drops are not told, and neither is the way in
+// which a plan gets each voter to hear its own candidate first.
 
 import { type FactRecord, findRecord, type RecordedEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
@@ -17,6 +18,16 @@ export function isDropBeforeFault(event: RecordedEvent, ahead: readonly Recorded
   const next = listSimultaneousFacts(event, ahead).find((fact) => !isDrop(fact))
   if (next?.kind === 'ServerCrashed') return next.server === drop.from
   return next?.kind === 'LinkCut' || next?.kind === 'Partitioned' || next?.kind === 'Isolated'
+}
+
+/** Whether an event speeds up a request for a vote, so that its voter then has to refuse a rival, as in a planned split vote. */
+export function isRaceForVote(event: RecordedEvent, ahead: readonly RecordedEvent[]): boolean {
+  const request = findRecord(event.facts, 'MessageExpedited')?.fact
+  if (request?.message !== 'RequestVote' || request.by === undefined) return false
+  const refusal = ahead
+    .map(({ facts }) => findRecord(facts, 'VoteRefused')?.fact)
+    .find((fact) => fact?.server === request.to && fact.why.kind === 'AlreadyVoted')
+  return refusal?.why.kind === 'AlreadyVoted' && refusal.why.votedFor === request.from
 }
 
 /**

@@ -17,7 +17,7 @@ import {
   type RunRecords,
 } from '#core/simulation/history/records.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import { crashesBeforeSending, isActionOutcome, isDropBeforeFault } from './actions.ts'
+import { crashesBeforeSending, isActionOutcome, isDropBeforeFault, isRaceForVote } from './actions.ts'
 import { BackgroundFilter } from './background.ts'
 import {
   type Beat,
@@ -181,7 +181,7 @@ export class Story {
   /** Returns what there is to tell of the next event, in order: its stages, the whole event, or nothing. */
   private readContents(event: TrackedEvent, roundMicros: number): BeatContent[] {
     const { eventsAhead, options } = this
-    if (isDropBeforeFault(event, eventsAhead)) return []
+    if (isDropBeforeFault(event, eventsAhead) || isRaceForVote(event, eventsAhead)) return []
     const round = event.repairEvent?.repair.round
     if (round !== undefined) round.followed ??= chooseFollower(round, options)
     // A lesson delays messages and sets timers only to arrange its scene, so it does not tell what became of them.

@@ -153,7 +153,6 @@ const TOPIC_OF_FACT: Partial<Record<Fact['kind'], Topic>> = {
   ConfigurationForced: 'serverFault',
   VariableEdited: 'serverFault',
   LogEdited: 'serverFault',
-  TimerEdited: 'environment',
   MessageEdited: 'environment',
   Partitioned: 'environment',
   Isolated: 'environment',
@@ -228,6 +227,8 @@ function findCategoryOfFact(fact: Fact): Category | null {
     case 'AppendRefused':
       if (fact.why.kind === 'StaleTerm') return { topic: 'staleTerm', kind, reason: 'StaleTerm' }
       return { topic: 'appendRefused', kind }
+    case 'TimerEdited':
+      return fact.wasDue ? null : { topic: 'environment', kind }
     case 'ClientGaveUp':
       return fact.wasRetried ? null : { topic: 'gaveUp', kind }
     default: {

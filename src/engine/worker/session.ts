@@ -237,16 +237,13 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   }
 
   winners({ position }: WorkerRequestParams['winners']): WorkerResponseMap['winners'] {
-    const { setup, state } = this.snapshotAt(position)
-    return { electionForecasts: forecastElections(setup, state) }
+    const { setup, state, at } = this.snapshotAt(position)
+    return { electionForecasts: forecastElections(setup, state, at) }
   }
 
   futures({ position, asked }: WorkerRequestParams['futures']): WorkerResponseMap['futures'] {
-    const { setup, state } = this.snapshotAt(position)
-    return answerClusterQuestion(
-      new SimulationForkPoint(setup, state, position.kind === 'time' ? position.at : state.now),
-      asked,
-    )
+    const { setup, state, at } = this.snapshotAt(position)
+    return answerClusterQuestion(new SimulationForkPoint(setup, state, at), asked)
   }
 
   previewForce({
@@ -263,7 +260,9 @@ export class SimulationWorkerSession implements SimulationWorkerApi {
   private snapshotAt(position: RunPosition) {
     const history = this.requireHistory()
     history.goTo(position)
-    return { setup: history.world.setup, state: history.world.snapshot() }
+    const { world } = history
+    const at = position.kind === 'time' ? position.at : world.now
+    return { setup: world.setup, state: world.snapshot(), at }
   }
 
   /** Starts to hash the state at a position. Returns `null` if the position was not reached within a time slice. */

@@ -66,7 +66,7 @@ function findFalseAssertions(
   const { winners, afterWhatIf: _, ...conditions } = assertions
   const { world, unmet } = runAndCheckConditions(scenario, position, conditions)
   if (winners === undefined) return unmet
-  const actual = forecastElections(scenario, world.snapshot()).flatMap(({ server, wins }) =>
+  const actual = forecastElections(scenario, world.snapshot(), position.at).flatMap(({ server, wins }) =>
     wins ? [server] : [],
   )
   return dequal(actual, winners) ? unmet : { ...unmet, winners: { claimed: winners, actual } }

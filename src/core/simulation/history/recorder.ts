@@ -47,7 +47,7 @@ export class RunRecorder extends RunRecords {
     const fact = this.addDetailsFromHistory(reported, world)
     if (factImportance(fact) === 'quiet') return
     const record = noteMinority({ event, at, cause, fact }, world)
-    if (fact.kind === 'TimerEdited') this.timerEdits.push(record)
+    if (fact.kind === 'TimerEdited' && !fact.wasDue) this.timerEdits.push(record)
     const isIntervention = trigger.kind === 'Act'
     this.facts.push(isIntervention ? this.noteChangeOfSides(record, world) : record)
   }

@@ -22,7 +22,13 @@ import {
 } from '../../raft/model/server.ts'
 import { applyEntry, lastSnapshotIndex, listStoredConfigurations } from '../../raft/model/state-machine.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
-import { type Host, isHostRunning, overwriteStoredState, simulationTimeToHostClock } from '../cluster/host.ts'
+import {
+  type Host,
+  hostClockToSimulationTime,
+  isHostRunning,
+  overwriteStoredState,
+  simulationTimeToHostClock,
+} from '../cluster/host.ts'
 import type { InFlightMessage } from '../cluster/network.ts'
 import { type EditedEntry, getMessageProperty, readMessageField } from '../model/edit.ts'
 import type { EditFact } from '../model/edit-facts.ts'
@@ -263,13 +269,14 @@ function countSharedEntries(old: readonly LogEntry[], entries: readonly LogEntry
 function editTimer(world: SimulationEventContext, host: Host, remaining: Micros): EditFact {
   const { server, clock } = host
   const { reads, electionTimeoutMin } = world.settings
+  const wasDue = hostClockToSimulationTime(clock, server.electionDue) === world.now
   server.electionDue = simulationTimeToHostClock(clock, (world.now + remaining) as Micros)
   // Remember which event set the timer, so that the timeout can be traced back to this edit.
   host.electionSetIn = world.event
   // Safety depends on timing only with lease reads. They assume that a follower waits at least the shortest election
   // timeout after it last heard from the leader (Thesis §6.4.1).
   const isTolerated = reads !== 'lease' || server.electionDue >= server.heardAt + electionTimeoutMin
-  return { kind: 'TimerEdited', server: server.id, remaining, isTolerated }
+  return { kind: 'TimerEdited', server: server.id, remaining, isTolerated, ...(wasDue && { wasDue }) }
 }
 
 function editMessageField(

@@ -27,7 +27,13 @@ export type EditFact = { readonly isTolerated: boolean } & (
       readonly isRolledBack: boolean
     })
   /** The election timer was set to expire in `remaining` µs. */
-  | { readonly kind: 'TimerEdited'; readonly server: ServerId; readonly remaining: Micros }
+  | {
+      readonly kind: 'TimerEdited'
+      readonly server: ServerId
+      readonly remaining: Micros
+      /** Set if it would have run out in that very microsecond, which is when a plan turns a timer back. */
+      readonly wasDue?: true
+    }
   /** For the field `entries`, `before` and `value` are numbers of entries. */
   | {
       readonly kind: 'MessageEdited'

@@ -56,7 +56,7 @@ function withWinners(step: LessonStep): LessonStep {
   if (scene === null || question?.kind !== 'winners') return step
   try {
     const stateAtStep = new WatchedRun(scene).advanceTo(step).world.snapshot()
-    const forecasts = forecastElections(scene, stateAtStep)
+    const forecasts = forecastElections(scene, stateAtStep, step.at)
     const winners = forecasts.filter(({ wins }) => wins).map(({ server }) => server)
     // Grading takes the correct answer from `assertions.winners`.
     return { ...step, assertions: { ...step.assertions, winners } }
