@@ -2,6 +2,7 @@
 // the scenario would leave it out without a word.
 
 import type { Run } from '#engine/client/run/run.ts'
+import { isPlanUnderWay } from '#services/actions/plan-state.ts'
 import {
   getWaitingActionsStore,
   isQuickAction,
@@ -28,7 +29,7 @@ interface SavedActions {
   readonly scenarioId: string
   /** The queue of the simulator's run. */
   readonly queue: WaitingActions
-  /** Whether there were actions that cannot be resumed: those of a lesson or a comparison, or behind a seek. */
+  /** Whether there were actions that cannot be resumed: those of a lesson or a comparison, or behind a seek or a plan. */
   readonly hasOthers: boolean
 }
 
@@ -65,8 +66,12 @@ export function guardWaitingActions(run: Run): () => void {
 const confirmLeaving = (event: Event): void => event.preventDefault()
 
 function save(run: Run, hasQueuedActions = false): void {
-  const queue = getWaitingActionsStore(run).getState()
-  const hasOthers = hasQueuedActions || waitingRunsStore.getState().runs.some((other) => other !== run)
+  const waiting = getWaitingActionsStore(run).getState()
+  // After a reload, a plan is ordinary script, and nothing would wait for its end.
+  const waitsForPlan = waiting.actions.length > 0 && isPlanUnderWay(run)
+  const queue = waitsForPlan ? { ...waiting, actions: [] } : waiting
+  const hasOthers =
+    hasQueuedActions || waitsForPlan || waitingRunsStore.getState().runs.some((other) => other !== run)
   const saved: SavedActions = { scenarioId: getOpenScenarioId(run), queue, hasOthers }
   if (hasOthers || queue.actions.length > 0) stored.set(saved)
   else stored.remove()

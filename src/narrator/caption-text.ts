@@ -44,6 +44,8 @@ export interface CaptionText extends Omit<ChosenCaption, 'claims'> {
   readonly advice?: readonly Advice[]
   /** Set for an idle cluster, whose `detail` is empty: what is going on and what to try, for the main view. */
   readonly idleDetail?: string
+  /** Set if the caption tells the outcome of a directed action, at which playback waits for the user. */
+  readonly isPlanRest?: boolean
   /** The technical line: the event's time and its description in Raft terminology. */
   readonly event: string
   /** The relevant section of the Raft paper or thesis, such as `§5.2`, if any. */

@@ -47,7 +47,7 @@ function direct({ servers = 5, seed = 1, settings = {} } = {}) {
     },
     logs: () =>
       replay().hosts.map(({ server: { log } }) =>
-        entriesBetween(log, logIndex(1), log.length)
+        entriesBetween(log, logIndex(1), logIndex(log.length))
           .map(({ term }) => term)
           .join(''),
       ),

@@ -5,6 +5,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
 import { endComparison, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { useCaption } from '#ui/caption/use-caption.ts'
+import { WaysOn } from '#ui/caption/WaysOn.tsx'
 import { WhyButton } from '#ui/caption/WhyButton.tsx'
 import { WhyPanel } from '#ui/caption/why/WhyPanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
@@ -168,10 +170,14 @@ function OutcomeCaption({ side, hasWhy }: { side: 0 | 1; hasWhy: boolean }) {
   const { original } = useRunComparison()
   const { headline = [], detail = [] } = useOutcome(side) ?? {}
   const hint = headline[0]?.id === 'hasNoChange' && t('Select a server, a message, or an action below.')
+  const { text } = useCaption()
+  const rest = text?.isPlanRest ? text : null
   return (
     <p className="what-if-caption">
       <span>
-        <b>{formatComparisonClaims(...headline)}</b> {hint || formatComparisonClaims(...detail)}
+        <b>{rest?.headline ?? formatComparisonClaims(...headline)}</b>{' '}
+        {rest?.detail ?? (hint || formatComparisonClaims(...detail))}
+        {rest && <WaysOn />}
       </span>
       {hasWhy && (
         <RunContext value={original}>

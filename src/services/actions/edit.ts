@@ -21,6 +21,7 @@ import { getViewStateToSave } from '#engine/client/run/view-state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { isPresenting, showToast } from '../ui-state/ui-store.ts'
 import { findDisplacedArrival } from './arriving-message.ts'
+import { isInsidePlan } from './plan-state.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 
 /** Whether a run's scenario can be edited. False for a recorded trace, which is read-only. */
@@ -49,17 +50,10 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   const initialChanges = pendingItems.filter(isInitialSettingsChange).map(({ act }) => act)
   const futureItems = pendingItems.filter((item) => !isInitialSettingsChange(item))
   const interventions = [...initialChanges, ...added]
-  if (frame.interventionCount + interventions.length > MAX_SCRIPT_LENGTH) {
-    return showToast(
-      t(
-        'A script can hold at most {limit} interventions. Go back to an earlier moment and continue from there.',
-        {
-          limit: MAX_SCRIPT_LENGTH,
-        },
-      ),
-      'bad',
-    )
-  }
+  if (isScriptFull(frame.interventionCount + interventions.length)) return
+  // An edit ends a plan, wherever it is made. No other intervention comes after a plan's.
+  const endsPlan = isInsidePlan(run)
+  const keepsFuture = run.keepsLaterInterventions && !endsPlan
   // The simulation's clock is at the frame's last event, but the playhead may have moved on from there.
   const simulationClock = { now: frame.lastEventAt, eventCountAtTime: frame.eventCountAtTime }
   const shown = getWorldPosition(simulationClock, Math.floor(run.player.now) as Micros)
@@ -70,7 +64,7 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
   editScenario(run, before, { at, skip: skip + interventions.length }, (draft) => {
     const { script } = draft
     const delivery = (displaced?.postponed ?? []).map((act) => ({ at, skip, act }))
-    const keptItems = [...delivery, ...(run.keepsLaterInterventions ? futureItems : [])]
+    const keptItems = [...delivery, ...(keepsFuture ? futureItems : [])]
     const items = [
       ...interventions.map((act, i) => ({ at, skip: skip + i, act })),
       ...shiftByEvents(keptItems, at, interventions.length),
@@ -79,11 +73,29 @@ function insertInterventions(run: Run, frame: Frame, added: readonly Interventio
     script.splice(index, script.length, ...(items as typeof script))
     draft.steps = truncateSteps(scenario.steps, shown, skip) as typeof draft.steps
   })
-  if (run.keepsLaterInterventions) return
-  // Tell the user what the edit has discarded, except in a presentation, where a toast would cover the slide.
-  if (isPresenting()) return
-  if (futureItems.length > 0) notifyReplaced(run, futureItems.length)
-  else if (run.state.getState().scenario.steps.length < scenario.steps.length)
+  if (!endsPlan) notifyDiscarded(run, scenario, futureItems.length)
+}
+
+/** Whether a script of this length would be too long. If so, a toast says that. */
+export function isScriptFull(length: number): boolean {
+  if (length <= MAX_SCRIPT_LENGTH) return false
+  showToast(
+    t(
+      'A script can hold at most {limit} interventions. Go back to an earlier moment and continue from there.',
+      {
+        limit: MAX_SCRIPT_LENGTH,
+      },
+    ),
+    'bad',
+  )
+  return true
+}
+
+/** Tells the user what an edit has discarded of a scenario, except in a presentation, where a toast would cover the slide. */
+export function notifyDiscarded(run: Run, { steps }: Scenario, interventionCount: number): void {
+  if (run.keepsLaterInterventions || isPresenting()) return
+  if (interventionCount > 0) notifyReplaced(run, interventionCount)
+  else if (run.state.getState().scenario.steps.length < steps.length)
     showUndoToast(run, t('Your change removed the later steps.'))
 }
 
@@ -102,7 +114,7 @@ const shiftByEvents = (items: readonly ScriptItem[], time: Micros, count: number
  * and shows the state just before the intervention.
  * @param newSkip The intervention's `skip`. It is less than that of the displayed position if it precedes an arrival.
  */
-function truncateSteps(
+export function truncateSteps(
   steps: readonly ScenarioStep[],
   { at, skip }: ExactPosition,
   newSkip: number,
@@ -127,7 +139,7 @@ function notifyReplaced(run: Run, count: number): void {
 }
 
 /** Offers to undo the latest edit, for as long as it is the latest. */
-function showUndoToast(run: Run, text: string): void {
+export function showUndoToast(run: Run, text: string): void {
   showToastUntilRunChanges(run, text, { label: t('Undo'), run: () => undoEdit(run) })
 }
 

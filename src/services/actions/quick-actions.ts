@@ -1,6 +1,8 @@
 // The one-click actions, such as Send a command and Crash the leader. A user can click faster than the cluster elects a
 // leader or commits a write. So an action that needs either one waits in a queue, which is checked as playback moves.
 // Only then is the action added to the scenario's script. Meanwhile, playback tells only the outline.
+//
+// A directed action, such as Elect, keeps its place in the queue, and every action waits for the end of its plan.
 
 import { dequal } from 'dequal'
 import { createStore } from 'zustand/vanilla'
@@ -16,18 +18,31 @@ import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { addToToast, uiStore } from '../ui-state/ui-store.ts'
+import { addToToast, notifyChunkLoadError, uiStore } from '../ui-state/ui-store.ts'
 import { crashServers } from './cluster.ts'
 import { addIntervention, undoEdit } from './edit.ts'
+import { freezeTime } from './freeze-time.ts'
+import {
+  type DirectedAction,
+  findPlanRest,
+  getPlanStore,
+  isInsidePlan,
+  isPlanUnderWay,
+} from './plan-state.ts'
 import { getPlaybackStatus, pausePlayback, resumePlayback } from './playback.ts'
 import { sendCommand } from './send-command.ts'
 import { chooseMinority, findWorkingLeader } from './suggestions.ts'
 
-/** A one-click action that may have to wait. */
-export type QuickAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 'split' | 'heal'
+/** A one-click action that may have to wait. One without arguments is just its name, unless it is directed. */
+export type QuickAction = PlainAction | DirectedAction | ServerAction
+
+type PlainAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 'split' | 'heal'
+/** These wait only for a plan. */
+type ServerAction = { readonly kind: 'restart' | 'sendTo'; readonly server: ServerId }
 
 interface QuickActionTraits {
   /**
@@ -40,7 +55,7 @@ interface QuickActionTraits {
   perform(run: Run, frame: Frame): void
 }
 
-const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
+const QUICK_ACTIONS: Readonly<Record<PlainAction, QuickActionTraits>> = {
   send: { mustWait: mustCommandWait, perform: sendNewCommand },
   // Like `send`, but waits for a working leader. Until the majority has one, a follower would redirect the client to
   // the old leader on the other side of the partition.
@@ -86,42 +101,106 @@ const QUICK_ACTIONS: Readonly<Record<QuickAction, QuickActionTraits>> = {
   },
 }
 
-/** Whether a stored name is that of a one-click action. */
-export const isQuickAction = (name: string): boolean => Object.hasOwn(QUICK_ACTIONS, name)
+/** Returns the name of an action, without its arguments. */
+export const getActionKind = (action: QuickAction) => (typeof action === 'string' ? action : action.kind)
 
-/** Whether an action sends a command that has not been sent before. */
-export const sendsNewCommand = (action: string): boolean => action === 'send' || action === 'sendToMajority'
+const DIRECTED_KINDS = ['elect', 'splitVote', 'crashDuringWrite']
+
+/** Whether an action names an outcome. */
+export const isDirected = (action: QuickAction): action is DirectedAction =>
+  DIRECTED_KINDS.includes(getActionKind(action))
+
+/** Whether a stored value is a one-click action. */
+export const isQuickAction = (action: QuickAction): boolean =>
+  (typeof action === 'string'
+    ? Object.keys(QUICK_ACTIONS)
+    : [...DIRECTED_KINDS, 'restart', 'sendTo']
+  ).includes(getActionKind(action))
+
+/** Whether an action sends a command that has not been sent before, to whichever server leads. */
+export const sendsNewCommand = (action: unknown): boolean => action === 'send' || action === 'sendToMajority'
+
+function getTraits(action: QuickAction): QuickActionTraits {
+  if (typeof action === 'string') return QUICK_ACTIONS[action]
+  if (isDirected(action))
+    return {
+      // A write under way would make the outcome depend on how fast the user clicks, unless they have paused in it.
+      mustWait: (frame, earlier, isRequestedWhilePaused) =>
+        earlier.length > 0 ||
+        (!isRequestedWhilePaused && isWriteUnderWay(frame)) ||
+        (action.kind === 'crashDuringWrite' && isAwaitingLeader(frame)),
+      perform: (run) => startPlanning(run, action),
+    }
+  const { kind, server } = action
+  return {
+    mustWait: () => false,
+    perform(run, { servers }) {
+      if (kind === 'sendTo') sendCommand(run, server)
+      else if (servers[server - 1]?.state === 'down') addIntervention(run, { kind: 'Restart', server })
+    },
+  }
+}
+
+/** Time stands still while the planner loads and runs. */
+function startPlanning(run: Run, action: DirectedAction): void {
+  const { operations } = run.state.getState()
+  const unfreeze = freezeTime(run)
+  getPlanStore(run).setState({ isBusy: true })
+  const planning = import('./direct.ts').then(
+    ({ direct }) => direct(run, action, operations),
+    notifyChunkLoadError,
+  )
+  void trackWork(planning).finally(() => {
+    unfreeze()
+    getPlanStore(run).setState({ isBusy: false })
+  })
+}
+
+/** Whether an action has to wait, for a plan or for its own reasons. See `QuickActionTraits.mustWait`. */
+const mustWait = (
+  action: QuickAction,
+  ...[frame, earlier, isPaused, run]: Parameters<QuickActionTraits['mustWait']>
+) =>
+  isPlanUnderWay(run) || earlier.some(isDirected) || getTraits(action).mustWait(frame, earlier, isPaused, run)
+
+/** Lists the waiting actions that a click could repeat by mistake. After a directed action, the cluster will be another. */
+export const listRepeatableActions = ({ actions }: WaitingActions): readonly QuickAction[] =>
+  actions.slice(actions.findLastIndex(isDirected) + 1)
 
 /**
  * Performs a one-click action as an undoable edit. If it is too early, the action is queued, and a paused run
- * resumes. A new command can be queued several times, but any other action only once.
+ * resumes. A new command can be queued several times, but any other action only once in a row.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
-    if (frame.end !== null || (actions.includes(action) && !sendsNewCommand(action))) return
+    const repeatable = isDirected(action) ? actions.slice(-1) : listRepeatableActions(store.getState())
+    const isCommand = sendsNewCommand(action) || getActionKind(action) === 'sendTo'
+    if (frame.end !== null || (!isCommand && repeatable.some((other) => dequal(other, action)))) return
     if (action === 'retry') store.setState({ commandToRetry: findCommandToRetry(frame) })
     if (action === 'heal') {
       const lastSerial = listUserOperations(frame.clients).at(-1)?.serial ?? 0
       store.setState({ lastSerialBeforeHeal: lastSerial + actions.filter(sendsNewCommand).length })
     }
-    const { mustWait, perform } = QUICK_ACTIONS[action]
     const isPaused = getPlaybackStatus(run) !== 'playing'
-    if (!mustWait(frame, actions, isPaused, run)) return perform(run, frame)
-    // A retry goes to the front of the queue, because its command is older than any that waits.
-    store.setState({
-      actions: action === 'retry' ? [action, ...actions] : [...actions, action],
-      requestedAtEventCount: frame.eventCount,
-    })
-    letTimeRun(run)
+    if (!mustWait(action, frame, actions, isPaused, run)) return getTraits(action).perform(run, frame)
+    // A retry goes ahead of the commands that wait, because its own is older.
+    const index = action === 'retry' ? actions.length - repeatable.length : actions.length
+    store.setState({ actions: actions.toSpliced(index, 0, action), requestedAtEventCount: frame.eventCount })
+    // A plan that is being made starts playback itself, and so does the end of a short rest.
+    if (!getPlanStore(run).getState().isBusy) letTimeRun(run)
   })
 }
 
+/** Whether the user has asked for something that has yet to happen, so that the cluster on screen will not last. */
+export const hasUnfinishedActions = (run: Run): boolean =>
+  getWaitingActionsStore(run).getState().actions.length > 0 || isPlanUnderWay(run)
+
 /** Makes playback go on for a waiting action, also past the end of a step forward or of a link's walkthrough. */
-function letTimeRun(run: Run): void {
+export function letTimeRun(run: Run): void {
   if (run.state.getState().stepping !== null) pausePlayback(run)
-  run.player.setLimit(null)
+  if (!isInsidePlan(run)) run.player.setLimit(null)
   resumePlayback(run)
 }
 
@@ -157,10 +236,10 @@ export function undoLastClick(run: Run): void {
   else undoEdit(run)
 }
 
-/** Drops one waiting action. The others stay in the queue. */
+/** Drops the latest click on an action that is waiting. The others stay in the queue. */
 export function cancelWaitingAction(run: Run, action: QuickAction): void {
   getWaitingActionsStore(run).setState(({ actions }) => ({
-    actions: actions.filter((other) => other !== action),
+    actions: actions.filter((_, i) => i !== actions.lastIndexOf(action)),
   }))
 }
 
@@ -187,6 +266,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
     if (store.getState().actions.length > 0) queueMicrotask(() => performNextWaitingAction(run))
   }
   run.player.onTick(check)
+  getPlanStore(run).subscribe(check)
   store.subscribe(({ actions }) => {
     const isWaiting = actions.length > 0
     run.player.setClickWaiting(isWaiting)
@@ -194,6 +274,7 @@ export const getWaitingActionsStore = memoizePerRun((run) => {
     waitingRunsStore.setState({ runs: isWaiting ? [...others, run] : others })
   })
   run.onDropQueuedActions = (wereAny) => {
+    getPlanStore(run).setState({ plan: null })
     if (!cancelWaitingActions(run) && wereAny) notifyActionsCanceled()
   }
   run.state.subscribe((state, before) => {
@@ -222,12 +303,16 @@ function performNextWaitingAction(run: Run): void {
     const { actions } = store.getState()
     const isRequestedWhilePaused = false
     const index = actions.findIndex(
-      (action, i) => !QUICK_ACTIONS[action].mustWait(frame, actions.slice(0, i), isRequestedWhilePaused, run),
+      (action, i) => !mustWait(action, frame, actions.slice(0, i), isRequestedWhilePaused, run),
     )
     const next = actions[index]
-    if (next === undefined || mustShowOutcome(run, frame, next)) return
-    store.setState({ actions: actions.toSpliced(index, 1) })
-    QUICK_ACTIONS[next].perform(run, frame)
+    const isAtRest = findPlanRest(run) !== null && !isPlanUnderWay(run)
+    if (next !== undefined && (isAtRest || !mustShowOutcome(run, frame, next))) {
+      store.setState({ actions: actions.toSpliced(index, 1) })
+      getTraits(next).perform(run, frame)
+    }
+    // A rest waits for the user, who has already chosen something that takes time.
+    if (isAtRest && store.getState().actions.length > 0) letTimeRun(run)
   })
 }
 

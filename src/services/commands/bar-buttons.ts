@@ -4,9 +4,7 @@ import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { addIntervention } from '../actions/edit.ts'
 import { requestQuickAction } from '../actions/quick-actions.ts'
-import { sendCommand } from '../actions/send-command.ts'
 import { findCutOffLeader, findServerToRestart } from '../actions/suggestions.ts'
 import { toggleRingTool } from '../selection/selection.ts'
 
@@ -57,8 +55,6 @@ export const chooseCrashButton = (frame: Frame): BarButton => ({
  * elected.
  */
 export function pressBarButton(run: Run, button: BarButton): void {
-  if (button.kind === 'sendTo') sendCommand(run, button.server)
-  else if (button.kind === 'restart') addIntervention(run, { kind: 'Restart', server: button.server })
-  else if (button.kind === 'crashAny') toggleRingTool(run, 'crash')
-  else requestQuickAction(run, button.kind)
+  if (button.kind === 'crashAny') toggleRingTool(run, 'crash')
+  else requestQuickAction(run, 'server' in button ? button : button.kind)
 }

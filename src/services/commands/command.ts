@@ -16,9 +16,9 @@ export type UiCommandId =
   | `time.${'slower' | 'faster' | 'autoSpeed' | 'constantSpeed' | 'start' | 'walkthrough' | 'end' | 'goTo' | 'why' | 'clearBreakpoints'}`
   | 'time.replayRepair'
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
-  | `tool.${'select' | 'crash' | 'timeout' | 'partition' | 'members' | 'command'}`
+  | `tool.${'select' | 'crash' | 'timeout' | 'elect' | 'write' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner' | 'retry'}`
-  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'selectMessage' | 'dropMessage'}`
+  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'splitVote' | 'selectMessage' | 'dropMessage'}`
   | `edit.${'variables' | 'log' | 'timer' | 'message'}`
   | `sites.${keyof typeof SITE_PRESETS}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`

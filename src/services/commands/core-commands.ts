@@ -33,8 +33,8 @@ import {
 } from '../actions/quick-actions.ts'
 import { findRepairToReplay, replayEpisode } from '../actions/replay.ts'
 import { closeWhy, isWhyOpen, toggleWhy } from '../actions/why.ts'
-import { goToAdjacentStep } from '../lesson-player/lesson-state.ts'
-import { revealAnswerOrAdvance } from '../lesson-player/questions.ts'
+import { getLessonStore, goToAdjacentStep } from '../lesson-player/lesson-state.ts'
+import { getOpenGoal, revealAnswerOrAdvance } from '../lesson-player/questions.ts'
 import { canDropSelectedMessage, dropSelectedMessage, selectNextMessage } from '../selection/message-keys.ts'
 import {
   applyRingToolToServer,
@@ -156,6 +156,14 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       run: (run) => toggleRingTool(run, 'timeout'),
     },
     {
+      id: 'tool.elect',
+      label: t('Elect a server'),
+      keywords: [t('make it the leader, win the election')],
+      keys: ['e'],
+      enabled: canDirectRun,
+      run: (run) => toggleRingTool(run, 'elect'),
+    },
+    {
       id: 'cluster.isolate',
       label: t('Isolate or reconnect the selected server'),
       keys: ['i'],
@@ -205,6 +213,20 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       label: t('Crash the leader and drop its messages'),
       enabled: canEditRun,
       run: (run) => crashServerAndDropMessages(run, 'leader'),
+    },
+    {
+      id: 'tool.write',
+      label: t('Crash during a write…'),
+      keywords: [t('partial replication, uncommitted entry')],
+      enabled: canDirectRun,
+      run: (run) => toggleRingTool(run, 'write'),
+    },
+    {
+      id: 'cluster.splitVote',
+      label: t('Split the vote'),
+      keywords: [t('tie, crash the leader and split the vote')],
+      enabled: canDirectRun,
+      run: (run) => requestQuickAction(run, { kind: 'splitVote' }),
     },
     createQuickCommand('split', t('Split the network')),
     { id: 'cluster.heal', label: t('Heal the network'), keys: ['h'], enabled: canEditRun, run: healAllLinks },
@@ -300,6 +322,11 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
   { id: 'step.back', label: t('Previous step'), keys: ['ArrowLeft', 'PageUp'] },
   { id: 'step.goTo', label: t('Go to a step'), keyboardOnly: true, keys: [...'123456789'] },
 ]
+
+/** Whether the directed actions are offered. They need the built-in Raft, and would solve a goal for the learner. */
+export function canDirectRun(run: Run): boolean {
+  return run.capabilities.canEditServers && getOpenGoal(getLessonStore(run).getState()) === null
+}
 
 /** Looks for something in the frame that a run shows. Returns `null` while there is no frame. */
 function findInFrame<T>(run: Run, find: (run: Run, frame: Frame) => T | null): T | null {

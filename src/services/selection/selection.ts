@@ -1,6 +1,6 @@
 // What a click does in the ring. By default it selects a server, a message, a network link or a site. With a tool
-// active, a click on a server instead crashes it, makes it time out, or moves it to another group of a partition. While
-// an author edits a step, clicks can also pick what that step highlights.
+// active, a click on a server instead crashes it, elects it, makes it time out, or picks it for a write or a partition.
+// While an author edits a step, clicks can also pick what that step highlights.
 //
 // There are four ways to select, from the fewest effects to the most:
 // - `selectServer` changes only the selected server.
@@ -11,8 +11,9 @@
 // All but `setSelection` stand for the user's own choice, which becomes the subject of "Why?".
 
 import { dequal } from 'dequal'
+import { currentLeader } from '#analysis/queries/cluster.ts'
 import { unreachable } from '#core/base/assert.ts'
-import { type ServerId, serverId } from '#core/base/ids.ts'
+import { formatNodeName, type ServerId, serverId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { SelectedServerOrMessage } from '#core/scenario/scenario.ts'
 import type { HighlightTarget } from '#core/scenario/step.ts'
@@ -20,9 +21,14 @@ import type { Run } from '#engine/client/run/run.ts'
 import { memoizePerRun } from '#engine/client/run/run.ts'
 import type { ClusterDiagramTool, LinkOrWall, RunState } from '#engine/client/run/state.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
-import { crashOrRestartServer, triggerElectionTimeout } from '../actions/cluster.ts'
+import {
+  crashOrRestartServer,
+  describeUnavailableServer,
+  triggerElectionTimeout,
+} from '../actions/cluster.ts'
 import { addIntervention } from '../actions/edit.ts'
 import { freezeTime } from '../actions/freeze-time.ts'
+import { hasUnfinishedActions, requestQuickAction } from '../actions/quick-actions.ts'
 import { getWhyStore, setOwnSelection } from '../actions/why.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
 import { leaveDetailsTab, selectSidePanelTab, showToast } from '../ui-state/ui-store.ts'
@@ -81,7 +87,7 @@ export const findSelectedTarget = ({ selection, selectedLink }: RunState): Pictu
   selection ?? (selectedLink && { kind: 'link', link: selectedLink })
 
 /**
- * Activates or deactivates a pointer tool of the ring. If a server is selected, the `crash` and
+ * Activates or deactivates a pointer tool of the ring. If a server is selected, the `crash`, `elect` and
  * `timeout` tools are applied to that server immediately instead. Time stands still until a tool's first use.
  */
 export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
@@ -89,9 +95,10 @@ export function toggleRingTool(run: Run, tool: ClusterDiagramTool): void {
   const selected = getSelectedServerId(run)
   if (selected !== null && tool === 'crash') return crashOrRestartServer(run, selected)
   if (selected !== null && tool === 'timeout') return triggerElectionTimeout(run, selected)
+  if (selected !== null && tool === 'elect') return electServer(run, selected)
   if (tool === current) return resetRingTool(run)
   const draftPartition = tool === 'partition' && frame !== null ? frame.servers.map(() => FIRST_GROUP) : []
-  run.state.setState({ tool, draftPartition })
+  run.state.setState({ tool, draftPartition, draftRecipients: [] })
   if (tool !== 'command') freezeTime(run, endsToolWait)
 }
 
@@ -117,6 +124,10 @@ export function applyRingToolToServer(run: Run, id: number): void {
       return crashOrRestartServer(run, id)
     case 'timeout':
       return triggerElectionTimeout(run, id)
+    case 'elect':
+      return electServer(run, serverId(id))
+    case 'write':
+      return toggleRecipient(run, serverId(id))
     case 'partition':
       return run.state.setState({
         draftPartition: cycleGroup(draftPartition, id, frame?.servers.length ?? 0),
@@ -135,6 +146,26 @@ export function applyRingToolToServer(run: Run, id: number): void {
     default:
       return unreachable(tool)
   }
+}
+
+/** Asks for a server to be elected, and gives the action bar back to the one-click actions. */
+export function electServer(run: Run, server: ServerId): void {
+  requestQuickAction(run, { kind: 'elect', server })
+  resetRingTool(run)
+  setSelection(run, null)
+}
+
+/** Picks a server to get a write, or takes that back. Who will lead or be running is known only if no action waits. */
+function toggleRecipient(run: Run, id: ServerId): void {
+  const { frame, draftRecipients: picked } = run.state.getState()
+  if (picked.includes(id))
+    return run.state.setState({ draftRecipients: picked.filter((other) => other !== id) })
+  const servers = hasUnfinishedActions(run) ? [] : (frame?.servers ?? [])
+  const [server, state = 'up'] = [formatNodeName(id), servers[id - 1]?.state]
+  if (state !== 'up') showToast(describeUnavailableServer(server, state))
+  else if (currentLeader(servers)?.id === id)
+    showToast(t('{server} is the leader. Select its followers.', { server }))
+  else run.state.setState({ draftRecipients: [...picked, id].sort((a, b) => a - b) })
 }
 
 /** Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects it. */

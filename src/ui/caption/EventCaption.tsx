@@ -25,6 +25,8 @@ const PaperSectionLink = lazyComponent(() =>
   import('../components/rich-text.tsx').then((module) => module.PaperSectionLink),
 )
 
+const WaysOn = lazyComponent(() => import('./WaysOn.tsx').then((module) => module.WaysOn))
+
 const LESSON_LINK_LABELS: Readonly<Record<CaptionLessonId, string>> = {
   'carried-out-twice': t('Learn about sessions'),
   'partial-connectivity': t('Learn about partial connectivity'),
@@ -78,10 +80,11 @@ function CaptionLines({ isDetailed, invitesAction = false, hasHeadline = true }:
   return (
     <div
       className="live-caption-text"
-      data-long={estimateTextWidthEm(headline + detail, LETTER_WIDTH_EM) > LONG_CAPTION_EM}
+      data-long={text.isPlanRest || estimateTextWidthEm(headline + detail, LETTER_WIDTH_EM) > LONG_CAPTION_EM}
     >
       <p>
         {hasHeadline && <b>{headline}</b>} <Detail text={detail} advice={text.advice} />
+        {text.isPlanRest && <WaysOn />}
         {text.lesson !== undefined && invitesAction && (
           <>
             {' '}

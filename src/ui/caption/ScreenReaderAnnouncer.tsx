@@ -12,6 +12,7 @@ import { getLessonStore, isAtStep } from '#services/lesson-player/lesson-state.t
 import { useRun } from '../components/hooks/run-context.ts'
 import { SelectionAnnouncer } from './SelectionAnnouncer.tsx'
 import { getCaptionStore } from './use-caption.ts'
+import { listWaysOn } from './WaysOn.tsx'
 
 /**
  * Roughly the time that a screen reader needs for one sentence. At the default playback speed, captions are
@@ -107,7 +108,8 @@ function announceWhilePaused(run: Run, announce: (text: string) => void): () => 
     if (run.state.getState().playing || text === null) return
     const lesson = getLessonStore(run).getState()
     const showsStep = lesson.isSeeking || lesson.isPlayingToStep || isAtStep(run, lesson)
-    if (!showsStep) announce(formatCaption(text))
+    const waysOn = text.isPlanRest ? listWaysOn(run).map(([sentence]) => sentence) : []
+    if (!showsStep) announce(joinSentences(formatCaption(text), ...waysOn))
   }
   const unsubscribes = [captions.subscribe(update), throttled.subscribe(update)]
   return () => {

@@ -5,7 +5,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool, RunState } from '#engine/client/run/state.ts'
 import { findSelectedTarget, toPartitionGroups } from '#services/selection/selection.ts'
 import { useRun } from '../components/hooks/run-context.ts'
-import { formatTarget } from '../components/selectors/target-names.ts'
+import { describeRecipients, formatTarget } from '../components/selectors/target-names.ts'
 
 /**
  * An ARIA live region that announces the selection and the active tool, because keyboard shortcuts change
@@ -30,12 +30,14 @@ export function SelectionAnnouncer() {
   )
 }
 
-const ANNOUNCED_FIELDS = ['selection', 'selectedLink', 'tool', 'draftPartition'] as const
+const ANNOUNCED_FIELDS = ['selection', 'selectedLink', 'tool', 'draftPartition', 'draftRecipients'] as const
 
 /** What to say for each tool that changes what a server's number key does. */
 const TOOL_PROMPTS: Partial<Record<ClusterDiagramTool, string>> = {
   crash: t('Press a server’s number to crash or restart it.'),
   timeout: t('Press a server’s number to make it start an election.'),
+  elect: t('Press a server’s number to elect it.'),
+  write: t('Press a server’s number to give it the entry.'),
   partition: t('Press the numbers of the servers to split off.'),
 }
 
@@ -52,6 +54,7 @@ function describeSelection(state: RunState): string | null {
         t('Side {number}: {servers}.', { number: i + 1, servers: formatNodeList(side) }),
       ),
     )
+  if (tool === 'write' && state.draftRecipients.length > 0) return describeRecipients(state.draftRecipients)
   const prompt = TOOL_PROMPTS[tool]
   if (prompt !== undefined) return prompt
   const target = findSelectedTarget(state)

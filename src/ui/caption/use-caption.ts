@@ -12,6 +12,7 @@ import { hasInterventionsAhead } from '#engine/client/run/state.ts'
 import { getThrottledRunStores, onThrottledTick } from '#engine/client/run/throttled-stores.ts'
 import type { CaptionText, RunSource } from '#narrator/caption-text.ts'
 import { type CaptionSubject, findCaptionSubject } from '#narrator/subject/caption-subject.ts'
+import { findPlanRest } from '#services/actions/plan-state.ts'
 import { isScriptedTimeout } from '#services/lesson-player/current-step.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -61,10 +62,12 @@ export const getCaptionStore = memoizePerRun((run) => {
     }
     const subject = findCaptionSubject(moment)
     const { record = null, firstEvent = null, stage } = subject ?? {}
-    const text =
+    const told =
       subject && wordingModule
         ? wordingModule.buildCaptionText(subject, moment, getRunSource(run, subject))
         : null
+    const rest = findPlanRest(run)
+    const text = told && rest ? { ...rest, event: told.event, rule: told.rule, isPlanRest: true } : told
     const before = caption.getState()
     const openingLeader = subject === null ? currentLeader(moment.frame.servers)?.id : undefined
     const isSame = record === before.record && firstEvent === before.firstEvent && dequal(text, before.text)

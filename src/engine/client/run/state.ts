@@ -25,9 +25,10 @@ type RunStatus =
 
 /**
  * The active tool of the ring, which mostly decides what a click on a server does. `command` and `members` open an
- * input box.
+ * input box, and `write` picks the followers that get an entry before the leader crashes.
  */
-export type ClusterDiagramTool = 'select' | 'crash' | 'timeout' | 'partition' | 'command' | 'members'
+export type ClusterDiagramTool =
+  'select' | 'crash' | 'timeout' | 'elect' | 'write' | 'partition' | 'command' | 'members'
 
 /** The two ends of a network link. */
 export type ServerPair = readonly [ServerId, ServerId]
@@ -88,6 +89,8 @@ export interface RunState extends EditHistory, PlaybackState {
    * indexed by ID − 1.
    */
   readonly draftPartition: readonly number[]
+  /** The servers that the user has picked with the tool `write`, in ID order. */
+  readonly draftRecipients: readonly ServerId[]
   /**
    * A warning that the run may differ from what its author saw, or `null`: its engine version is older, its
    * state hash differs, or its link names a lesson step that does not exist.
@@ -124,6 +127,7 @@ export const createInitialRunState = (scenario: Scenario): RunState => ({
   selectedSite: null,
   tool: 'select',
   draftPartition: [],
+  draftRecipients: [],
   replayMismatchWarning: null,
   breakpoints: [],
   ruleStop: null,

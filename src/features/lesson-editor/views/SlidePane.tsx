@@ -8,6 +8,7 @@ import { isAtOrSeekingStep } from '#services/lesson-player/lesson-state.ts'
 import { startPickingHighlights } from '#services/selection/selection.ts'
 import { LazyScreenReaderAnnouncer } from '#ui/caption/LazyScreenReaderAnnouncer.tsx'
 import { useCaption } from '#ui/caption/use-caption.ts'
+import { WaysOn } from '#ui/caption/WaysOn.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
@@ -153,5 +154,10 @@ function AwayBar({ step }: { readonly step: LessonStep }) {
 /** The text that a step at this moment would start with. */
 function LiveCaption() {
   const { text } = useCaption()
-  return <p>{joinSentences(text?.headline ?? '', text?.detail ?? '')}</p>
+  return (
+    <p>
+      {joinSentences(text?.headline ?? '', text?.detail ?? '')}
+      {text?.isPlanRest && <WaysOn />}
+    </p>
+  )
 }

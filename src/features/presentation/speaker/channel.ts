@@ -10,6 +10,7 @@ import type { Lesson } from '#content/lessons/lesson.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
+import type { PlayingPlan } from '#services/actions/plan-state.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
@@ -56,6 +57,10 @@ export type PresenterCommand =
   | { readonly kind: 'received' }
   | { readonly kind: 'command'; readonly id: UiCommandId }
   | { readonly kind: 'closeDialog' }
+  /** Lets time run for an action that waits in the speaker window. */
+  | { readonly kind: 'play' }
+  /** Plays the plan that the latest edit has added. */
+  | { readonly kind: 'plan'; readonly plan: PlayingPlan }
   | { readonly kind: 'freeze'; readonly isFrozen: boolean }
   /** A piece of the pointer's trail, from `toPictureFractions`. */
   | { readonly kind: 'point'; readonly piece: readonly Point[] }

@@ -9,8 +9,9 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
 import { replayEditOperation } from '#services/actions/edit.ts'
+import { followPlan } from '#services/actions/follow-plan.ts'
 import { freezeTime } from '#services/actions/freeze-time.ts'
-import { getPlaybackStatus, seekToViewingTime } from '#services/actions/playback.ts'
+import { getPlaybackStatus, resumePlayback, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
 import {
@@ -167,6 +168,10 @@ function executeCommand(
       if (isScreenBlank() && ['presentation.next', 'presentation.back'].includes(command.id))
         return toggleBlankScreen()
       return void executeUiCommand(run, command.id)
+    case 'play':
+      return resumePlayback(run)
+    case 'plan':
+      return followPlan(run, command.plan, { isQuiet: true })
     case 'closeDialog':
       return closeDialog()
     case 'point':

@@ -5,8 +5,9 @@
 import { dequal } from 'dequal'
 import { moveView, type Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getPlanStore } from '#services/actions/plan-state.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
-import { getWaitingActionsStore } from '#services/actions/quick-actions.ts'
+import { hasUnfinishedActions } from '#services/actions/quick-actions.ts'
 import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { getDebuggerStore } from '#ui/components/hooks/debugger-state.ts'
@@ -37,7 +38,6 @@ export function mirrorPresentation(
   // message arrives, assume that playback is waiting at a slide.
   let playback: PlaybackStatus = 'pausedBySlide'
   setPausedStatusSource(run, () => playback)
-  const isActionWaiting = () => getWaitingActionsStore(run).getState().actions.length > 0
   const showLesson = () => store.setState(toLocalLessonState(audienceState, { isSuspended }), true)
   const channel = openSpeakerWindowChannel(PEER, id, (status) => {
     // The audience window has just started or reloaded, so connect again.
@@ -55,7 +55,7 @@ export function mirrorPresentation(
     isSuspended = status.isSuspended
     // The audience window knows nothing of the actions that wait here, so it stops at its slide.
     const hasReachedSlide = playback === 'playing' && status.playback === 'pausedBySlide'
-    if (hasReachedSlide && isActionWaiting()) channel.send({ kind: 'command', id: 'time.play' })
+    if (hasReachedSlide && hasUnfinishedActions(run)) channel.send({ kind: 'play' })
     playback = status.playback
     showPosition(run, status)
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
@@ -81,9 +81,12 @@ export function mirrorPresentation(
   // An action that has to wait for a leader starts playback. Only the audience window may play, so pause this copy and
   // start playback there.
   const stopForwardingPlay = run.state.subscribe(({ playing }) => {
-    if (!playing || !isActionWaiting()) return
+    if (!playing || !hasUnfinishedActions(run)) return
     pausePlayback(run)
-    if (playback !== 'playing') channel.send({ kind: 'command', id: 'time.play' })
+    if (playback !== 'playing') channel.send({ kind: 'play' })
+  })
+  const stopForwardingPlans = getPlanStore(run).subscribe(({ plan }, before) => {
+    if (plan !== null && plan !== before.plan) channel.send({ kind: 'plan', plan })
   })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
     const hasAnswerChanged = lesson === before.lesson && chosenAnswers !== before.chosenAnswers
@@ -100,6 +103,7 @@ export function mirrorPresentation(
     close() {
       stopForwardingEdits()
       stopForwardingPlay()
+      stopForwardingPlans()
       stopForwardingAnswers()
       removeEventListener('pagehide', unfreeze)
       unfreeze()

@@ -1,5 +1,6 @@
 import { formatMessageTitle } from '#content/narration/messages.ts'
-import { formatNodeName } from '#core/base/ids.ts'
+import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { LinkOrWall } from '#engine/client/run/state.ts'
@@ -28,3 +29,9 @@ export const formatFlight = (flight: InFlightMessage): string =>
 /** Names a message's sender and recipient, as in "S1 → S2". */
 export const formatRoute = ({ message: { from, to } }: InFlightMessage): string =>
   `${formatNodeName(from)} → ${formatNodeName(to)}`
+
+/** Says who has been picked to get the entry of a write during which the leader crashes. */
+export const describeRecipients = (ids: readonly ServerId[]): string =>
+  ids.length === 0
+    ? t('No follower gets the entry. Select any that should.')
+    : t('The entry will reach {servers}.', { servers: formatNodeList(ids) })

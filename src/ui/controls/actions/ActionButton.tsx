@@ -1,9 +1,12 @@
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
+import { isPlanUnderWay } from '#services/actions/plan-state.ts'
 import {
   cancelWaitingAction,
+  getActionKind,
   getWaitingActionsStore,
+  listRepeatableActions,
   sendsNewCommand,
 } from '#services/actions/quick-actions.ts'
 import { findWorkingLeader } from '#services/actions/suggestions.ts'
@@ -15,9 +18,9 @@ import './action-bar.css'
 
 /** Returns one item for each press of a button whose action is still waiting to be performed. */
 export function useWaitingActions(kind: BarButton['kind']) {
-  const { actions } = useStore(getWaitingActionsStore(useRun()))
+  const actions = listRepeatableActions(useStore(getWaitingActionsStore(useRun())))
   // A command keeps waiting when the slot of Send divides or joins.
-  return actions.filter((action) => action === kind || [action, kind].every(sendsNewCommand))
+  return actions.filter((action) => getActionKind(action) === kind || [action, kind].every(sendsNewCommand))
 }
 
 interface Props extends Partial<ButtonProps> {
@@ -47,7 +50,7 @@ export function ActionButton({
   const [waitingAction] = waitingActions
   const isSend = sendsNewCommand(button.kind) || button.kind === 'sendTo'
   const hasLeader = useThrottledRunState(({ frame }) => frame !== null && findWorkingLeader(frame) !== null)
-  const wait = { count: waitingActions.length, hasLeader, isNarrow }
+  const wait = { count: waitingActions.length, hasLeader, isNarrow, isForPlan: isPlanUnderWay(run) }
   const [full, short] = waitingAction ? formatWaitingLabels(button, wait) : labels
   return (
     <Button

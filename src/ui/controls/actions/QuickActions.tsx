@@ -7,10 +7,17 @@
 
 import { ChevronDown } from 'lucide-react'
 import { type MouseEvent, useMemo } from 'react'
+import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
+import { currentLeader } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
-import { findOfferedRetry, sendsNewCommand } from '#services/actions/quick-actions.ts'
+import {
+  findOfferedRetry,
+  getWaitingActionsStore,
+  isDirected,
+  sendsNewCommand,
+} from '#services/actions/quick-actions.ts'
 import { findRepairToReplay } from '#services/actions/replay.ts'
 import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
@@ -20,6 +27,7 @@ import {
   fillBarSlots,
   pressBarButton,
 } from '#services/commands/bar-buttons.ts'
+import { canDirectRun } from '#services/commands/core-commands.ts'
 import { isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../../components/Button.tsx'
 import {
@@ -27,6 +35,7 @@ import {
   useRun,
   useThrottledRunState,
 } from '../../components/hooks/run-context.ts'
+import { useLessonPlayback } from '../../components/hooks/use-lesson-state.ts'
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { useSeekBarState } from '../playback/seek-bar-state.ts'
@@ -162,10 +171,17 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   )
   const command = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(run, frame)))
   const presenting = useUiState(isPresenting)
+  const canDirect = useLessonPlayback(canDirectRun)
+  const hasLeader = useThrottledRunState(
+    ({ frame }) => frame !== null && currentLeader(frame.servers) !== null,
+  )
+  // The directed actions have no button that could show that they wait.
+  const count = useStore(getWaitingActionsStore(run), ({ actions }) => actions.filter(isDirected).length)
   const trigger = (
-    <Button aria-label={t('More actions')}>
+    <Button aria-label={t('More actions')} className="more-actions">
       {t('More')}
       <ChevronDown aria-hidden="true" />
+      {count > 0 && <small title={t('Press Esc to cancel')}>{t('{count} queued', { count })}</small>}
     </Button>
   )
   const items: MenuItems = [
@@ -189,6 +205,12 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
     },
     presenting && canEditServers && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
     { kind: 'separator' },
+    canDirect && { kind: 'command', command: 'tool.write' },
+    canDirect && {
+      kind: 'command',
+      command: 'cluster.splitVote',
+      ...(hasLeader && { label: t('Crash the leader and split the vote') }),
+    },
     { kind: 'command', command: 'cluster.crashLeaderAndDrop' },
     // Split and Heal share one button in the bar, which may be showing something else, so both are always listed here.
     { kind: 'command', command: 'cluster.split' },

@@ -7,7 +7,7 @@ import { useRun, useThrottledRunState } from '../../components/hooks/run-context
 import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import { ActionButton } from './ActionButton.tsx'
 import { SelectionToolbar } from './SelectionToolbar.tsx'
-import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
+import { isToolbarAction, listServerActions } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 import './action-bar.css'
 
@@ -20,9 +20,8 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
   const frame = useThrottledRunState((state) => state.frame)
   const server = frame?.servers[id - 1]
   const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
-  const buttonActions = actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)
-  // A narrow bar has no space for Pause, so the menu has it too.
-  const menuActions = actions.filter(({ kind }, i) => i >= SERVER_TOOLBAR_ACTION_COUNT || kind === 'pause')
+  const buttonActions = actions.filter(isToolbarAction)
+  const menuActions = actions.filter((action) => !isToolbarAction(action))
   const name = formatNodeName(id)
   const moreButton = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
@@ -36,7 +35,6 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         <Button
           key={kind}
           variant="quiet"
-          className={kind === 'pause' ? 'needs-wide-bar' : undefined}
           aria-label={fullLabel}
           title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
           disabledReason={disabledReason}

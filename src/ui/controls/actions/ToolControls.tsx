@@ -5,11 +5,13 @@ import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
+import { requestQuickAction } from '#services/actions/quick-actions.ts'
 import { applyDraftPartition, resetRingTool, toPartitionGroups } from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { lazyComponent } from '../../components/lazy/lazy-component.tsx'
+import { describeRecipients } from '../../components/selectors/target-names.ts'
 import { CommandBox } from '../CommandBox.tsx'
 import './action-bar.css'
 
@@ -38,6 +40,8 @@ export function ToolControls({ tool }: { tool: Exclude<ClusterDiagramTool, 'sele
 const TOOL_CONTENT: Readonly<Record<Exclude<ClusterDiagramTool, 'select'>, ReactNode>> = {
   crash: <CrashControls />,
   timeout: <p>{t('Select a server to make it start an election now.')}</p>,
+  elect: <p>{t('Select the server to elect.')}</p>,
+  write: <PartialWriteControls />,
   partition: <PartitionControls />,
   command: <ClientCommand />,
   members: <MembershipControls />,
@@ -52,6 +56,24 @@ function CrashControls() {
       <CommandButton command={isAllDown ? 'cluster.restartAll' : 'cluster.powerCut'}>
         {isAllDown ? t('Restart all') : t('Power cut')}
       </CommandButton>
+    </>
+  )
+}
+
+/** Says who will get the entry, and has the button that sends it. */
+function PartialWriteControls() {
+  const run = useRun()
+  const recipients = useRunState((state) => state.draftRecipients)
+  const sendAndCrash = () => {
+    requestQuickAction(run, { kind: 'crashDuringWrite', recipients })
+    resetRingTool(run)
+  }
+  return (
+    <>
+      <p>{describeRecipients(recipients)}</p>
+      <Button variant="primary" onClick={sendAndCrash}>
+        {t('Send and crash')}
+      </Button>
     </>
   )
 }

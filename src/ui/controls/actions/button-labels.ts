@@ -38,11 +38,15 @@ interface Wait {
   readonly hasLeader: boolean
   /** Whether the button is only wide enough for two short words. */
   readonly isNarrow: boolean
+  /** Whether it waits for the end of a directed action. */
+  readonly isForPlan?: boolean
 }
 
 /** Returns the labels of a button whose action is waiting. */
-export function formatWaitingLabels({ kind }: BarButton, { count, hasLeader, isNarrow }: Wait): ButtonLabels {
+export function formatWaitingLabels({ kind }: BarButton, wait: Wait): ButtonLabels {
+  const { count, hasLeader, isNarrow, isForPlan } = wait
   const short = count > 1 ? t('{count} queued', { count }) : t('Waiting…')
+  if (isForPlan) return [short, short]
   if (kind === 'heal') return [t('Healing after the write…'), short]
   if (count > 1 || hasLeader || kind === 'retry') return [short, short]
   return [isNarrow ? t('Awaiting leader…') : t('Waiting for a leader…'), short]

@@ -1,7 +1,7 @@
 // Everything that the user can do to one server, as data for its toolbar and its context menu. An action's `onSelect`
 // is either its handler or the list of choices in its submenu.
 
-import { clusterLearners } from '#analysis/queries/cluster.ts'
+import { clusterLearners, isRunningLeader } from '#analysis/queries/cluster.ts'
 import { formatNodeName, type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -25,14 +25,19 @@ import {
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
 } from '#services/actions/leader-requests.ts'
-import { openClientCommandInput } from '#services/selection/selection.ts'
+import { hasUnfinishedActions } from '#services/actions/quick-actions.ts'
+import { canDirectRun } from '#services/commands/core-commands.ts'
+import { electServer, openClientCommandInput } from '#services/selection/selection.ts'
 import { getShortcutHint } from '../../components/extensions/command-table.ts'
 import { listFeatureModules, type ServerAction } from '../../components/extensions/registry.ts'
 import { formatDurationMs } from '../../components/format.ts'
 import { getLatestVoterIds } from '../../components/selectors/members.ts'
 
-/** The number of server actions that get their own toolbar button. The rest go in the overflow menu. */
-export const SERVER_TOOLBAR_ACTION_COUNT = 5
+/** The server actions that get their own toolbar button. The rest go in the overflow menu. */
+const TOOLBAR_ACTION_KINDS = ['crash', 'elect', 'time out', 'isolate', 'command']
+
+/** Whether an action has a button of its own, and is on the first level of the context menu. */
+export const isToolbarAction = ({ kind }: ServerAction): boolean => TOOLBAR_ACTION_KINDS.includes(kind)
 
 /** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
 export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
@@ -46,7 +51,7 @@ const PROGRAM_ACTION_KINDS = ['crash', 'drop', 'pause', 'time out', 'isolate', '
  */
 export function listServerActions(run: Run, frame: Frame, server: ServerViewModel): readonly ServerAction[] {
   const all: ServerAction[] = [
-    ...listToolbarActions(run, frame, server),
+    ...listCommonActions(run, frame, server),
     dropMessagesAction(run, frame, server),
     ...listLeaderActions(run, server),
     ...listFollowerReadActions(run, frame, server),
@@ -66,8 +71,8 @@ export function listServerActions(run: Run, frame: Frame, server: ServerViewMode
     : offered.map((action) => ({ ...action, disabledReason: t('The run has ended.') }))
 }
 
-/** Lists the `SERVER_TOOLBAR_ACTION_COUNT` most common actions. */
-function listToolbarActions(run: Run, frame: Frame, server: ServerViewModel): ServerAction[] {
+/** Lists the most common actions. */
+function listCommonActions(run: Run, frame: Frame, server: ServerViewModel): ServerAction[] {
   const { id, state } = server
   const isDown = state === 'down'
   const isIsolated = isServerIsolated(frame, id)
@@ -81,14 +86,7 @@ function listToolbarActions(run: Run, frame: Frame, server: ServerViewModel): Se
       disabledReason: null,
       onSelect: () => crashOrRestartServer(run, id),
     },
-    {
-      kind: 'pause',
-      label: state === 'paused' ? t('Resume') : t('Pause'),
-      fullLabel:
-        state === 'paused' ? t('Resume {server}', { server: name }) : t('Pause {server}', { server: name }),
-      disabledReason: isDown ? t('{server} is down.', { server: name }) : null,
-      onSelect: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
-    },
+    ...(canDirectRun(run) ? [electAction(run, server)] : []),
     {
       kind: 'time out',
       label: t('Time out'),
@@ -113,7 +111,29 @@ function listToolbarActions(run: Run, frame: Frame, server: ServerViewModel): Se
       disabledReason: null,
       onSelect: () => openClientCommandInput(run),
     },
+    {
+      kind: 'pause',
+      label: state === 'paused' ? t('Resume') : t('Pause'),
+      fullLabel:
+        state === 'paused' ? t('Resume {server}', { server: name }) : t('Pause {server}', { server: name }),
+      disabledReason: isDown ? t('{server} is down.', { server: name }) : null,
+      onSelect: () => addIntervention(run, { kind: state === 'paused' ? 'Resume' : 'Pause', server: id }),
+    },
   ]
+}
+
+function electAction(run: Run, server: ServerViewModel): ServerAction {
+  const name = formatNodeName(server.id)
+  // By the time that a waiting action's turn comes, another server may lead.
+  const isLeader = isRunningLeader(server) && !hasUnfinishedActions(run)
+  return {
+    kind: 'elect',
+    label: t('Elect'),
+    fullLabel: t('Elect {server}', { server: name }),
+    hotkey: getShortcutHint('tool.elect'),
+    disabledReason: isLeader ? t('{server} is already a leader.', { server: name }) : null,
+    onSelect: () => electServer(run, server.id),
+  }
 }
 
 function dropMessagesAction(run: Run, frame: Frame, { id, state }: ServerViewModel): ServerAction {

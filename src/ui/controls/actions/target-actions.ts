@@ -18,7 +18,7 @@ import type { PictureTarget } from '#services/selection/selection.ts'
 import { listFeatureModules } from '../../components/extensions/registry.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { findFlight } from '../../components/selectors/messages.ts'
-import { listServerActions, SERVER_TOOLBAR_ACTION_COUNT } from './server-actions.ts'
+import { isToolbarAction, listServerActions } from './server-actions.ts'
 import { toMenuItems } from './server-menu.ts'
 
 /** How much later a message arrives each time the user presses Delay. */
@@ -52,8 +52,12 @@ export const listAllMenuItems: ListMenuItems = (run, frame, target) => {
   if (server === undefined) return []
   const actions = listServerActions(run, frame, server)
   return [
-    ...toMenuItems(actions.slice(0, SERVER_TOOLBAR_ACTION_COUNT)),
-    { kind: 'submenu', label: t('More'), items: toMenuItems(actions.slice(SERVER_TOOLBAR_ACTION_COUNT)) },
+    ...toMenuItems(actions.filter(isToolbarAction)),
+    {
+      kind: 'submenu',
+      label: t('More'),
+      items: toMenuItems(actions.filter((action) => !isToolbarAction(action))),
+    },
   ]
 }
 

@@ -109,7 +109,7 @@ function outlineServers(layout: RingLayout, servers: readonly number[], margin: 
 const TAG = { heightEm: 1.3, baselineEm: 0.35, raiseRadii: 0.95, raiseEm: 1.9 } as const
 
 /** A label on the upper edge of a server's disc, below any crown. */
-function ServerTag({ layout, server, text }: { layout: RingLayout; server: number; text: string }) {
+export function ServerTag({ layout, server, text }: { layout: RingLayout; server: number; text: string }) {
   if (server > layout.servers.length) return null
   const { fontSize, radius } = layout
   const { x, y } = getNodePosition(layout, server)

@@ -23,7 +23,7 @@ import { type DragPath, type GestureContext, NO_OUTCOME } from './drag.ts'
 import { type Gesture, interpretDrag } from './gesture.ts'
 import { findOwnSelection, getGestureMode, showCutHint } from './gesture-mode.ts'
 import { findGrip, type Grip, type Press } from './grip.ts'
-import { previewGesture, previewPartition, settle, showTimerHandles } from './previews.tsx'
+import { previewGesture, previewPartition, previewRecipients, settle, showTimerHandles } from './previews.tsx'
 import { type DragListener, trackDrags } from './track-drags.ts'
 
 interface Props extends Size {
@@ -46,6 +46,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
   const [settling, startSettling] = useSettling(sceneRef)
   const selected = useRunState(findSelectedServer)
   const draft = toPartitionGroups(useRunState((state) => state.draftPartition))
+  const recipients = useRunState(({ tool, draftRecipients }) => (tool === 'write' ? draftRecipients : null))
 
   const getContext = (scene = sceneRef.current): GestureContext | null => {
     const frame = run.player.getMoment()?.frame ?? null
@@ -160,6 +161,7 @@ export function Gestures({ pane, sceneRef, preview, allowed, isMenuOpen, findTar
       const gesture = drag && interpretDrag(context, drag.grip, drag.path)
       if (gesture !== null) return previewGesture(context, gesture)
       if (settling !== null) return settle(context, settling.gesture, settling.progress)
+      if (recipients !== null) return previewRecipients(context, recipients)
       return draft === null
         ? showTimerHandles(
             context,

@@ -17,6 +17,7 @@ import {
 import { MessageOutlines } from '../drawing/Highlights.tsx'
 import { formatArrowhead, MessageGlyphs } from '../drawing/MessageGlyphs.tsx'
 import type { RingPreview } from '../drawing/ring-preview.ts'
+import { ServerTag } from '../drawing/StepMarks.tsx'
 import { CROWN_RADII, getCrownBox } from '../layout/glyph-metrics.ts'
 import { formatPath } from '../layout/message-paths.ts'
 import { getNodePosition } from '../layout/ring-layout.ts'
@@ -121,6 +122,17 @@ const FINGERTIP = { width: 48, height: 48 }
 export const previewPartition = ({ scene }: GestureContext, groups: Sides): RingPreview => ({
   scene: { ...shrinkMessages(scene), pendingCuts: listCutsBetween(groups) },
   underlay: <SplitOffSides layout={scene.layout} sides={groups.slice(1)} />,
+})
+
+/** Tags the servers that are to get the entry of a write. */
+export const previewRecipients = (
+  { scene }: GestureContext,
+  recipients: readonly ServerId[],
+): RingPreview => ({
+  scene,
+  overlay: recipients.map((id) => (
+    <ServerTag key={id} layout={scene.layout} server={id} text={t('Gets it')} />
+  )),
 })
 
 /** The time that each server has left replaces its status. */

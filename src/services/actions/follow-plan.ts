@@ -1,0 +1,66 @@
+import { micros } from '#core/base/ids.ts'
+import { t } from '#core/i18n/translate.ts'
+import { beforeEventsAt } from '#core/simulation/history/position.ts'
+import type { Run } from '#engine/client/run/run.ts'
+import { showUndoToast } from './edit.ts'
+import { getPlanStore, type PlayingPlan } from './plan-state.ts'
+import { pausePlayback } from './playback.ts'
+import { getWaitingActionsStore, letTimeRun } from './quick-actions.ts'
+
+/** How long a rest lasts at Auto speed if another action is waiting. Its caption has been on screen during a hold. */
+const SHORT_REST_MS = 1500
+
+/**
+ * Plays a plan that has just been added to the script, and rests at its end if it has a rest.
+ * @param isQuiet Whether to say nothing if an edit ends the plan, because another window does.
+ */
+export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}): void {
+  const store = getPlanStore(run)
+  const end = beforeEventsAt(micros(plan.until + 1))
+  /** Whether playback has yet to reach the end, and is limited to it. A rewind sets the limit again. */
+  let hasLimit = false
+  let isOutcomeShown = false
+  const finish = () => store.setState({ plan: null })
+  const checkPosition = () => {
+    const { frame } = run.state.getState()
+    // The displayed position can still be that from before the plan's edit.
+    if (frame === null || !run.isCurrentFrame(frame)) return
+    const now = Math.floor(run.player.now)
+    isOutcomeShown = now >= plan.until && frame.nextEventAt > plan.until
+    if (now > end.at) finish()
+    else if (now < end.at && !hasLimit) setLimit()
+    else if (now === end.at && hasLimit) arrive()
+  }
+  const setLimit = () => {
+    hasLimit = plan.rest !== null
+    if (hasLimit) run.player.setLimit(end)
+  }
+  const arrive = () => {
+    hasLimit = false
+    if (getWaitingActionsStore(run).getState().actions.length === 0) return
+    store.setState({ isBusy: true })
+    setTimeout(() => store.setState({ isBusy: false }), SHORT_REST_MS / run.state.getState().autoRate)
+  }
+
+  store.setState({ plan })
+  letTimeRun(run)
+  setLimit()
+  const stops = [
+    run.player.onTick(checkPosition),
+    run.state.subscribe((state, before) => {
+      if (state.operations === before.operations) return checkPosition()
+      // Even renaming the scenario lifts the limit.
+      if (state.scenario.script === before.scenario.script) return hasLimit && setLimit()
+      const wasPlaying = plan.from <= run.player.now && run.player.now < end.at
+      finish()
+      if (typeof state.operations.at(-1) !== 'object' || !wasPlaying) return
+      if (isOutcomeShown && plan.rest !== null) pausePlayback(run)
+      if (!isOutcomeShown && !isQuiet) showUndoToast(run, t('Your change ended the planned action here.'))
+    }),
+    store.subscribe((state) => {
+      if (state.plan === plan) return
+      for (const stop of stops) stop()
+      if (hasLimit) run.player.setLimit(null)
+    }),
+  ]
+}
