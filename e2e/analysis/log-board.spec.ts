@@ -2,12 +2,17 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { anyOf, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
 import {
+  chooseAction,
+  click,
   clickLastStep,
   openApp,
+  openPaused,
   openTool,
   press,
+  readDisplayedState,
   reloadApp,
   ringPane,
+  runCommand,
   serverButton,
   speedUp,
   stepPanel,
@@ -211,4 +216,28 @@ test('logs export as self-contained images', async ({ page, newIsolatedPage }) =
   const png = await save('PNG')
   await otherPage.goto(`data:image/png;base64,${png.toString('base64')}`)
   expect(await otherPage.evaluate(() => document.querySelector('img')?.naturalWidth)).toBeGreaterThan(1000)
+})
+
+test('Edit the logs… opens the cluster on the board, with a way back to the same moment', async ({
+  page,
+}) => {
+  await openPaused(page)
+  const before = await readDisplayedState(page)
+  await chooseAction(page, 'Edit the logs…')
+  await expect(answers(page)).toContainText(REACHABLE)
+  await cell(page, /^S1, entry 1/).click()
+  await press(page, 'Delete')
+  const edited = page.url()
+  await reloadApp(page)
+  await click(answers(page).getByRole('button', { name: 'Play from here' }))
+  await click(cell(page, 'Back to the logs'))
+  await click(cell(page, 'Back to your run'))
+  await expect.poll(() => readDisplayedState(page)).toEqual(before)
+  await page.goForward()
+  await expect(page).toHaveURL(edited)
+  await page.goBack()
+  await waitForCluster(page)
+  await runCommand(page, 'Edit the logs')
+  await click(cell(page, 'Back to your run'))
+  await expect.poll(() => readDisplayedState(page)).toEqual(before)
 })

@@ -111,6 +111,7 @@ function Actions({ hasSteps }: { hasSteps: boolean }) {
       isSendPrimary={!hasSteps && !hasWalkthrough && !hasWayBack}
       moreItems={[
         { kind: 'separator' },
+        { kind: 'command', command: 'edit.board' },
         { kind: 'command', command: 'dialog.rules', label: t('Break a rule…') },
         { kind: 'command', command: 'whatIf.start', label: t('What if…') },
       ]}

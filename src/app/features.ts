@@ -14,6 +14,7 @@ import { shareFeatureModule } from '#features/share/feature.ts'
 import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import { experimentsFeatureModule } from '#tools/experiments/feature.ts'
+import { logBoardFeatureModule } from '#tools/log-board/feature.ts'
 import type { FeatureModule } from '#ui/components/extensions/registry.ts'
 
 /**
@@ -22,6 +23,7 @@ import type { FeatureModule } from '#ui/components/extensions/registry.ts'
  */
 export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   editStateFeatureModule,
+  logBoardFeatureModule,
   whatIfFeatureModule,
   clusterQuestionsFeatureModule,
   qrCodeFeatureModule,

@@ -19,7 +19,7 @@ export type UiCommandId =
   | `tool.${'select' | 'crash' | 'timeout' | 'elect' | 'write' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner' | 'retry'}`
   | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'splitVote' | 'selectMessage' | 'dropMessage'}`
-  | `edit.${'variables' | 'log' | 'timer' | 'message'}`
+  | `edit.${'variables' | 'log' | 'timer' | 'message' | 'board'}`
   | `sites.${keyof typeof SITE_PRESETS}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`
   | `language.${string}`

@@ -5,11 +5,13 @@ import { PUZZLE_ROUTE_PREFIX, type RouteOfKind } from '#services/routing/routes.
 import { isPresenting, stopPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { getShortcutHint } from '#ui/components/extensions/command-table.ts'
+import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import {
   isKeyEventInsideElement,
   useKeyboardCommands,
 } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { lazyDialog } from '#ui/components/lazy/lazy-component.tsx'
+import { BackButton } from '#ui/lesson/step/BackButton.tsx'
 import { PageLayout } from '#ui/workspace/PageLayout.tsx'
 import { pickLogEntryToExplain } from './analysis.ts'
 import { BoardActions } from './BoardActions.tsx'
@@ -48,6 +50,7 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   const analysis = hasParseError ? null : latestAnalysis
   const activeCell = selected ?? pickDefaultCell(analysis, board)
   const presenting = useUiState(isPresenting)
+  const wayBack = useWayBack()
   useKeyboardCommands({
     only: ['presentation.toggle'],
     bindings: [{ id: 'page.cancel', run: stopPresenting }],
@@ -55,7 +58,11 @@ function EditableBoard({ route }: { route: RouteOfKind<'board'> }) {
   })
   usePasteLogs(enterText)
   return (
-    <PageLayout title={t('Log board')} actions={<BoardActions board={board} />}>
+    <PageLayout
+      title={t('Log board')}
+      aside={wayBack && <BackButton {...wayBack} />}
+      actions={<BoardActions board={board} />}
+    >
       <div className="board" data-presenting={presenting || undefined}>
         <section className="card board-editor" aria-label={t('Logs')}>
           <LogTextEditor board={board} input={input} onText={enterText} />

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { LogBoardCell, LogBoardState } from '#analysis/logs/board.ts'
-import { replaceUrlFragment } from '#services/routing/navigation.ts'
+import { getExcursionOrigin, replaceUrlFragment } from '#services/routing/navigation.ts'
 import { LOG_BOARD_URL_FRAGMENT, type Route, type RouteOfKind } from '#services/routing/routes.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
@@ -67,7 +67,8 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   const update = (next: Partial<State> & { readonly board: LogBoardState }) => {
     const logs = encodeClusterLogsForUrl(next.board)
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
-    if (next.board !== board) lastBoard.set(logs)
+    // A board that was copied from a run lives in its history entry, so that it does not replace the user's own.
+    if (next.board !== board && getExcursionOrigin() === undefined) lastBoard.set(logs)
     boardDraft.remove()
     setState((previous) => ({ ...previous, input: null, ...next }))
   }
