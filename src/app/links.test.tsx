@@ -5,7 +5,8 @@ import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { sourceText } from '#dev/testing/source-text.ts'
 import { navigate } from '#services/routing/navigation.ts'
-import { describeMissingStep, UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/link-notices.ts'
+import { describeMissingStep } from '#services/sharing/link-notices.ts'
+import { UNKNOWN_ADDRESS_MESSAGE } from '#services/sharing/unknown-address.ts'
 import { click, press, renderApp } from './testing/render-app.tsx'
 
 const TRUNCATED_ERROR = sourceText('linkIncomplete')

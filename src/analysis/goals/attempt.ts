@@ -3,7 +3,8 @@
 
 import { type Micros, micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
-import { type GoalMove, type GoalQuestion, listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal.ts'
+import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import { listScriptUpTo, scheduleGoalMoves } from '#core/scenario/goal-moves.ts'
 import {
   afterEventsAt,
   type ExactPosition,

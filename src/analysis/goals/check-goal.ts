@@ -1,6 +1,7 @@
 import { dequal } from 'dequal'
 import { type Micros, micros } from '#core/base/ids.ts'
-import { type GoalMove, type GoalQuestion, groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
+import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal-moves.ts'
 import { afterEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { findAttemptStart, findGoalOutcome, findNextPause, withGoalMoves } from './attempt.ts'

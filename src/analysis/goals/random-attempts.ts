@@ -1,6 +1,7 @@
 import { micros, millis } from '#core/base/ids.ts'
 import { RandomPurpose, RandomSequence } from '#core/base/random.ts'
-import { GOAL_KEY, type GoalMove, type GoalQuestion, listScriptUpTo } from '#core/scenario/goal.ts'
+import { GOAL_KEY, type GoalMove, type GoalQuestion } from '#core/scenario/goal.ts'
+import { listScriptUpTo } from '#core/scenario/goal-moves.ts'
 import { advanceWorldTo, beforeEventsAt, type StoredPosition } from '#core/simulation/history/position.ts'
 import type { Intervention, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'

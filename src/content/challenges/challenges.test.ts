@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findGoalOutcome } from '#analysis/goals/attempt.ts'
 import { millis } from '#core/base/ids.ts'
-import { scheduleGoalMoves } from '#core/scenario/goal.ts'
+import { scheduleGoalMoves } from '#core/scenario/goal-moves.ts'
 import {
   buildPutCommand,
   clientRequest,

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import { serverId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
-import { describeMessageKind, formatMessageTitle } from './messages.ts'
+import { describeMessageKind } from './message-phrases.ts'
+import { formatMessageTitle } from './messages.ts'
 
 it.each<[MessageKind, string, string]>([
   ['RequestVote', 'vote request', 'RequestVote'],

@@ -1,6 +1,6 @@
 import { Search } from 'lucide-react'
 import { useState } from 'react'
-import { getStepAddress } from '#content/lessons/lesson.ts'
+import { getStepAddress } from '#content/lessons/lesson-address.ts'
 import { searchCourse, searchScenarioLibrary } from '#content/search/search.ts'
 import { t } from '#core/i18n/translate.ts'
 import { getHistoryEntryQuery, setHistoryEntryQuery } from '#services/routing/navigation.ts'

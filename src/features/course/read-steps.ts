@@ -1,7 +1,8 @@
 // Remembers which steps of the course's lessons the user has seen, to tell where to continue and when a lesson has been
 // read. Steps are stored by ID, so that the record survives a revision of the lesson.
 
-import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { getStepAddress } from '#content/lessons/lesson-address.ts'
 import { gradeLesson } from '#services/lessons/grading.ts'
 import { courseProgressStore } from '#services/persistence/progress.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'

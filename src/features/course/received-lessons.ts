@@ -1,7 +1,8 @@
 // The "Shared with you" list on the Learn page. A lesson that someone sent as a link, or as a saved web page, is in no
 // other list, so this one lets the user find it again.
 
-import { hasLink, type Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { hasLink } from '#content/lessons/lesson-address.ts'
 import { getPageDocument } from '#services/routing/page-document.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { type ReceivedLesson, receivedLessons, uniteReceivedLessons } from './stored-values.ts'

@@ -1,4 +1,5 @@
-import { BLANK_STEP, hasLink, type Lesson } from '#content/lessons/lesson.ts'
+import { BLANK_STEP, type Lesson } from '#content/lessons/lesson.ts'
+import { hasLink } from '#content/lessons/lesson-address.ts'
 import { toLesson } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

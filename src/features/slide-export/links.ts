@@ -2,7 +2,8 @@
 // else's computer, so they need a public address, and must be short enough for PowerPoint. If the lesson has been
 // published as a web page, links lead there instead of to the app.
 
-import { getStepAddress, listImages } from '#content/lessons/lesson.ts'
+import { listImages } from '#content/lessons/lesson.ts'
+import { getStepAddress } from '#content/lessons/lesson-address.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { findLibraryEntry } from '#services/persistence/library.ts'
 import { lessonUrlFragment, parseRoute, scenarioUrlFragment } from '#services/routing/routes.ts'

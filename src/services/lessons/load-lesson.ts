@@ -2,13 +2,8 @@
 // working, even after an update has replaced the lesson or removed the step.
 
 import { COURSE_INDEX, findLessonEntry, loadBuiltInLesson } from '#content/built-in/lesson-index.ts'
-import {
-  FULL_LECTURE,
-  getStepAddress,
-  isDemonstration,
-  type Lesson,
-  trimStepId,
-} from '#content/lessons/lesson.ts'
+import { FULL_LECTURE, isDemonstration, type Lesson } from '#content/lessons/lesson.ts'
+import { getStepAddress, trimStepId } from '#content/lessons/lesson-address.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { RouteOfKind } from '../routing/routes.ts'

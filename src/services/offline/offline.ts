@@ -8,7 +8,7 @@ import { activeCatalog } from '#core/i18n/translate.ts'
 import { isPresenting, uiStore } from '../ui-state/ui-store.ts'
 import { hasSavedApp, type OfflineRequest, type SaveReport } from './protocol.ts'
 import { retryWithBackoff } from './retry.ts'
-import { updateUnsavedApp, watchForUpdates } from './updates.ts'
+import { updateUnsavedApp, watchForUpdates } from './watch-updates.ts'
 
 /**
  * How saving the app is going. `insecure` means that the page is served over plain HTTP, which allows no

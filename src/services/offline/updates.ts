@@ -1,43 +1,10 @@
-// Brings a new version of the app to a page that has a service worker. What happens depends on whether the
-// app is "saved", which means that all of its files are cached for offline use:
-// - A saved app loads from the cache, so the new version is downloaded first and then offered in a toast.
-// - Otherwise pages load from the network anyway, so the new service worker takes over without asking.
+// Downloads and offers a new version of the app. `watch-updates.ts` and `outdated-page.ts` decide when.
 
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { currentRoute } from '../routing/navigation.ts'
-import { activateUpdate, reloadPage } from '../ui-state/reload.ts'
-import { isPresenting, showToast, uiStore } from '../ui-state/ui-store.ts'
-import { hasSavedApp } from './protocol.ts'
-import { retryWithBackoff } from './retry.ts'
-
-/**
- * Looks for a new version, and handles it once it has been downloaded. It never forces a reload, unlike
- * `registerSW` of Vite's PWA plugin, which reloads every tab when one of them accepts an update.
- */
-export function watchForUpdates(registration: ServiceWorkerRegistration): void {
-  const handleWaitingWorker = () => {
-    // A first installation also passes through `waiting`, but it has no active worker to replace.
-    if (registration.waiting !== null && registration.active !== null) void handleUpdate(registration.scope)
-  }
-  const watchInstallation = () =>
-    registration.installing?.addEventListener('statechange', handleWaitingWorker)
-  registration.addEventListener('updatefound', watchInstallation)
-  // The browser's own update check may have started, or finished, before this code runs.
-  watchInstallation()
-  handleWaitingWorker()
-  if (registration.active !== null) void retryWithBackoff(() => downloadUpdate(registration))
-}
-
-/**
- * Has the newest service worker take over, unless the app is saved. Call it before saving the app: the page
- * came from the network, so the active worker may be older and would save the files of another version.
- */
-export async function updateUnsavedApp(registration: ServiceWorkerRegistration): Promise<void> {
-  if (await hasSavedApp(registration.scope)) return
-  await downloadUpdate(registration)
-  await activateUpdate()
-}
+import { reloadPage } from '../ui-state/reload.ts'
+import { showToast, uiStore } from '../ui-state/ui-store.ts'
 
 /** Installs the newest service worker. Resolves to `false` if there is a new version that could not be downloaded. */
 export async function downloadUpdate(registration: ServiceWorkerRegistration): Promise<boolean> {
@@ -47,12 +14,6 @@ export async function downloadUpdate(registration: ServiceWorkerRegistration): P
   if (worker === null) return true
   await new Promise((resolve) => worker.addEventListener('statechange', resolve))
   return worker.state !== 'redundant'
-}
-
-async function handleUpdate(scopeUrl: string): Promise<void> {
-  if (await hasSavedApp(scopeUrl)) whenNotPresenting(offerUpdate)
-  // Without a saved app the page comes from the network, so only the service worker is out of date.
-  else await activateUpdate()
 }
 
 /**
@@ -68,14 +29,4 @@ export function offerUpdate(problem = ''): void {
   if (isReloadOffered && !hasProblem) return
   const text = joinSentences(problem, t('A new version of this page is available.'))
   showToast(text, hasProblem ? 'bad' : 'plain', { label: t('Update now'), run: reloadPage })
-}
-
-/** Runs `callback` immediately or, in presentation mode, once the presentation ends. */
-function whenNotPresenting(callback: () => void): void {
-  if (!isPresenting()) return callback()
-  const unsubscribe = uiStore.subscribe(() => {
-    if (isPresenting()) return
-    unsubscribe()
-    callback()
-  })
 }

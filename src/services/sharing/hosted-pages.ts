@@ -6,7 +6,8 @@
 // if the lesson has changed since. Throughout, `savedId` is the ID of a lesson that is saved in this browser.
 
 import { createStore } from 'zustand/vanilla'
-import { getStepAddress, type Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
+import { getStepAddress } from '#content/lessons/lesson-address.ts'
 import { removeSpeakerNotes } from '#content/lessons/markdown/speaker-notes.ts'
 import { Hasher } from '#core/base/hash.ts'
 import { t } from '#core/i18n/translate.ts'

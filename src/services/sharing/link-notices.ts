@@ -8,11 +8,6 @@ import { t } from '#core/i18n/translate.ts'
 import { describeOlderEngine, type Scenario } from '#core/scenario/scenario.ts'
 import type { LinkedScenarioSource } from '../routing/routes.ts'
 
-/** The error message for a URL fragment that names no page. */
-export const UNKNOWN_ADDRESS_MESSAGE = t(
-  'There is no page at this address. Check that the address was typed or copied correctly.',
-)
-
 /** Returns the step that is shown for a link to `stepNumber`: the nearest of steps 1 to `stepCount`. */
 export const clampStepNumber = (stepNumber: number, stepCount: number): number =>
   Math.max(1, Math.min(stepNumber, stepCount))

@@ -2,7 +2,8 @@
 // scenario or lesson, which can make the code too dense to scan, so shorter links are preferred: the ID of built-in
 // content, or the address of a hosted page.
 
-import { getStepAddress, hasLink, type Lesson, type LessonStep, listImages } from '#content/lessons/lesson.ts'
+import { type Lesson, type LessonStep, listImages } from '#content/lessons/lesson.ts'
+import { getStepAddress, hasLink } from '#content/lessons/lesson-address.ts'
 import { t } from '#core/i18n/translate.ts'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import { moveView } from '#core/scenario/scenario.ts'

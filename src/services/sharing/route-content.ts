@@ -4,11 +4,8 @@ import type { Scenario } from '#core/scenario/scenario.ts'
 import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { getScenarioLink, type Route, type ScenarioLink } from '../routing/routes.ts'
 import { loadLinkedScenario } from './library-links.ts'
-import {
-  describeLessonLinkChanges,
-  describeScenarioLinkChanges,
-  UNKNOWN_ADDRESS_MESSAGE,
-} from './link-notices.ts'
+import { describeLessonLinkChanges, describeScenarioLinkChanges } from './link-notices.ts'
+import { UNKNOWN_ADDRESS_MESSAGE } from './unknown-address.ts'
 
 /** The lesson or scenario that a route names. */
 export type RouteContent = (LinkedLesson | LinkedScenario) & {

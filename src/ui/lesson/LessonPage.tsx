@@ -2,7 +2,8 @@
 // and the ordinary page, and `LessonView` draws the ordinary page.
 
 import { type ReactNode, useEffect, useRef, useState } from 'react'
-import { getStepAddress, hasCredits, type Lesson } from '#content/lessons/lesson.ts'
+import { hasCredits, type Lesson } from '#content/lessons/lesson.ts'
+import { getStepAddress } from '#content/lessons/lesson-address.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'

@@ -1,5 +1,6 @@
 import { millis } from '#core/base/ids.ts'
-import { chooseGoalTime, type GoalMove, type GoalQuestion } from '#core/scenario/goal.ts'
+import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import { chooseGoalTime } from '#core/scenario/goal-moves.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 
 /** Builds moves from interventions, with a number of milliseconds wherever there is a wait. */

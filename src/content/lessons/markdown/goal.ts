@@ -3,15 +3,8 @@
 import { dequal } from 'dequal'
 import { micros } from '#core/base/ids.ts'
 import type { ClusterConditions } from '#core/scenario/conditions.ts'
-import {
-  chooseGoalTime,
-  GOAL_CONTROLS,
-  type GoalControl,
-  type GoalMove,
-  type GoalQuestion,
-  groupMovesByClick,
-  scheduleGoalMoves,
-} from '#core/scenario/goal.ts'
+import { GOAL_CONTROLS, type GoalControl, type GoalMove, type GoalQuestion } from '#core/scenario/goal.ts'
+import { chooseGoalTime, groupMovesByClick, scheduleGoalMoves } from '#core/scenario/goal-moves.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'

@@ -10,11 +10,8 @@ import type { ConflictingCommands, SafetyPropertyId, SafetyViolation } from '#co
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
-import {
-  formatCommandAsInLog,
-  formatCommandResult,
-  formatEntryPayload,
-} from '#core/raft/model/format-command.ts'
+import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
+import { formatCommandResult } from '#core/raft/model/format-result.ts'
 import { formatNodeList } from '../sentence.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import type { CommandResult, KeyValueCommand } from './commands.ts'
-import { formatClientCommand, formatCommandResult, formatEntryPayload } from './format-command.ts'
+import { formatClientCommand, formatEntryPayload } from './format-command.ts'
+import { formatCommandResult } from './format-result.ts'
 
 const put: KeyValueCommand = { kind: 'Put', key: 'x', value: '3' }
 const get: KeyValueCommand = { kind: 'Get', key: 'x' }

@@ -1,10 +1,10 @@
-// Turns commands and their results into text for the user. Command syntax, such as `put x 3`, is not translated.
+// Turns commands into text for the user. Command syntax, such as `put x 3`, is not translated.
 
 import { unreachable } from '../../base/assert.ts'
 import { formatNodeName } from '../../base/ids.ts'
 import { joinPhrases } from '../../i18n/join.ts'
 import { t } from '../../i18n/translate.ts'
-import { type ClientCommand, type CommandResult, type EntryPayload, isKeyValueWrite } from './commands.ts'
+import { type ClientCommand, type EntryPayload, isKeyValueWrite } from './commands.ts'
 import type { Configuration } from './configuration.ts'
 
 /** Formats an entry's payload compactly for a log cell: `x←3`, `x?`, `x✕`, `x+1`, `x:3→5`, `no-op`. */
@@ -73,52 +73,3 @@ export function formatClientCommand(command: ClientCommand): string {
 /** Formats a write as it appears in the logs, such as `x←3`. Any other command appears as it is typed. */
 export const formatCommandAsInLog = (command: ClientCommand): string =>
   isKeyValueWrite(command) ? formatEntryPayload(command) : formatClientCommand(command)
-
-/** Formats a command's result as a lowercase phrase: `done`, `x is 3`, `there is no x`. */
-export function formatCommandResult(command: ClientCommand, result: CommandResult): string {
-  const key = 'key' in command ? command.key : ''
-  switch (result.kind) {
-    case 'Done':
-      return t('done')
-    case 'Found':
-      return result.value === null
-        ? t('there is no {key}', { key })
-        : t('{key} is {value}', { key, value: result.value })
-    case 'Mismatch':
-      return result.value === null
-        ? t('not done, there is no {key}', { key })
-        : t('not done, {key} is {value}', { key, value: result.value })
-    case 'SessionOpened':
-      return t('its session is {session}', { session: result.session })
-    case 'SessionExpired':
-      return t('not done, the session has expired')
-    case 'ChangeRefused':
-      return describeMembershipRefusal(result.why)
-    default:
-      return unreachable(result)
-  }
-}
-
-type MembershipRefusalReason = (CommandResult & { kind: 'ChangeRefused' })['why']
-
-/** Formats the result of a refused membership change, such as `not done, no member would be left`. */
-export function describeMembershipRefusal(reason: MembershipRefusalReason): string {
-  switch (reason) {
-    case 'NotOneAtATime':
-      return t('not done, only one server may join or leave at a time')
-    case 'NobodyLeft':
-      return t('not done, no member would be left')
-    case 'AlreadyVoter':
-      return t('not done, the server is already a voter')
-    case 'NotALearner':
-      return t('not done, the server is not a learner')
-    case 'LearnerUnresponsive':
-      return t('not done, the learner has not replied recently')
-    case 'LearnerBehind':
-      return t('not done, the learner’s log is too far behind')
-    case 'NotCaughtUp':
-      return t('not done, the new servers did not catch up')
-    default:
-      return unreachable(reason)
-  }
-}

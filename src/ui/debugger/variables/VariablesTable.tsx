@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { listRuleVariables, type RuleVariable } from '#content/algorithm/rule-highlights.ts'
+import { listRuleVariables, type RuleVariable } from '#content/algorithm/rule-variables.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'

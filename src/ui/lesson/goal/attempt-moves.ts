@@ -1,4 +1,4 @@
-import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal.ts'
+import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal-moves.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'

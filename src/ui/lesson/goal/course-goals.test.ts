@@ -4,7 +4,7 @@ import { dequal } from 'dequal'
 import { expect, test } from 'vitest'
 import { findAttemptStart, findGoalOutcome, findNextPause } from '#analysis/goals/attempt.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
-import { listScriptUpTo } from '#core/scenario/goal.ts'
+import { listScriptUpTo } from '#core/scenario/goal-moves.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { hasOnlyButtons, listGoalButtonMoves } from './goal-actions.ts'
 
