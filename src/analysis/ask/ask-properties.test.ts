@@ -10,7 +10,7 @@ import {
   explainWhetherClusterCanProgress,
 } from '#content/narration/futures/answers.ts'
 import { describeElectionForecast } from '#content/narration/futures/election-forecasts.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { type Micros, millis, type ServerId } from '#core/base/ids.ts'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { createSafetyCheckedHistory } from '#core/check/checked-history.ts'

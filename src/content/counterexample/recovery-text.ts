@@ -6,7 +6,8 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { canHaveEffect, INTERVENTION_TRAITS } from '#core/simulation/interventions/intervention-traits.ts'
-import { describeDuration, formatNodeList } from '../narration/sentence.ts'
+import { formatNodeList } from '../narration/node-list.ts'
+import { describeDuration } from '../narration/sentence.ts'
 
 const MICROS_PER_SECOND = 1_000_000
 

@@ -3,7 +3,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { termAt } from '#core/raft/model/log.ts'
-import { formatNodeList } from '../narration/sentence.ts'
+import { formatNodeList } from '../narration/node-list.ts'
 
 /**
  * Returns a few sentences that explain why Raft's answer to a decision is right, addressing the server as "you". The

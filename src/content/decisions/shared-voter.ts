@@ -12,7 +12,7 @@ import {
   partitionNetwork,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
-import { formatNodeList } from '../narration/sentence.ts'
+import { formatNodeList } from '../narration/node-list.ts'
 
 /**
  * Two majorities of a cluster of at least three servers, each in ascending order. The learner picks them in a lesson's

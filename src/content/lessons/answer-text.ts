@@ -3,7 +3,7 @@ import { tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { NO_SERVER_ANSWER } from '#core/scenario/step.ts'
 import { formatDecisionAnswer } from '../decisions/answer-text.ts'
-import { formatNodeList } from '../narration/sentence.ts'
+import { formatNodeList } from '../narration/node-list.ts'
 
 /** The label of the answer that picks no server at all, `NO_SERVER_ANSWER`. */
 export const NO_SERVER_LABEL = tInContext('no server', 'None')

@@ -6,7 +6,7 @@ import { formatNodeName } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
-import { formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
 
 /**
  * Returns a word or two for an episode's mark, such as `Election` or `x←3`.

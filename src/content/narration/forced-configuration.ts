@@ -14,7 +14,7 @@ import { t } from '#core/i18n/translate.ts'
 import { createConfiguration, hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
 import type { MissingCommittedEntries } from '#core/simulation/model/facts.ts'
-import { formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
 
 /** Names a lost write, as in `x←2 (entry 3)`. If the entry has been compacted, only its key can be named. */
 export const describeLostWrite = ({

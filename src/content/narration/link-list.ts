@@ -2,7 +2,7 @@ import { sort } from 'd3-array'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
 
 /** Directed links without repeats, each as `[from, to]`. */
 export type Links = readonly (readonly [ServerId, ServerId])[]

@@ -2,7 +2,7 @@ import type { OneWayLinks } from '#analysis/queries/obstacles.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'
-import { formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
 
 /** Says in which direction a server's messages pass, as in `S3 can reach S1 and S2 but cannot hear from them.` */
 export function describeOneWayLinks({ server, onlyReaches, onlyHears }: OneWayLinks): string {

@@ -1,7 +1,7 @@
 import type { ServerId } from '#core/base/ids.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
 
 const MICROS_PER_MS = 1000
 

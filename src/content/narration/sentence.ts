@@ -1,9 +1,9 @@
 // The building blocks of narration: the type for a sentence about an event, with its bold parts and citation, and
-// formatters for what such sentences mention, such as servers, log entries and durations.
+// formatters for what such sentences mention, such as partitions, log entries and durations.
 
 import { formatNodeName, type LogIndex, type NodeId } from '#core/base/ids.ts'
 import { displayIndex } from '#core/base/numbering.ts'
-import { formatList, joinSentences } from '#core/i18n/join.ts'
+import { joinSentences } from '#core/i18n/join.ts'
 import { type MessageValues, t, tParts } from '#core/i18n/translate.ts'
 import type { ClientCommand } from '#core/raft/model/commands.ts'
 import { formatCommandAsInLog } from '#core/raft/model/format-command.ts'
@@ -69,9 +69,6 @@ export function emphasizeLeadingName(sentence: EventSentence): readonly Sentence
   const { name, rest } = splitLeadingName(sentence)
   return name === '' ? rest : [{ text: `${name} `, strong: true }, ...rest]
 }
-
-/** Formats server or client IDs as `S1, S2 and S3`. */
-export const formatNodeList = (ids: readonly NodeId[]): string => formatList(ids.map(formatNodeName))
 
 /** Formats the sides of a network partition as `S1, S2 | S3, S4`, skipping empty groups. */
 export const formatPartitionGroups = (groups: readonly (readonly NodeId[])[]): string =>

@@ -6,7 +6,8 @@ import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { msg, t } from '#core/i18n/translate.ts'
-import { describeDuration, formatNodeList } from './sentence.ts'
+import { formatNodeList } from './node-list.ts'
+import { describeDuration } from './sentence.ts'
 
 /** Probabilities are stored in parts per million. */
 const PPM_PER_PERCENT = 10_000

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool, RunState } from '#engine/client/run/state.ts'

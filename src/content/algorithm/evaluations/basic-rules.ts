@@ -1,7 +1,8 @@
 import { formatNodeName, type LogIndex, logIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { BasicRuleId, ElectionTimeout } from '#core/raft/model/rules.ts'
-import { describeDuration, formatEntryRange, formatNodeList } from '../../narration/sentence.ts'
+import { formatNodeList } from '../../narration/node-list.ts'
+import { describeDuration, formatEntryRange } from '../../narration/sentence.ts'
 import {
   type Description,
   formatComparison,

@@ -2,7 +2,8 @@ import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { CommittedTerm, ExtensionRuleId, LeaderContact } from '#core/raft/model/rules.ts'
-import { describeDuration, formatEntryRange, formatNodeList } from '../../narration/sentence.ts'
+import { formatNodeList } from '../../narration/node-list.ts'
+import { describeDuration, formatEntryRange } from '../../narration/sentence.ts'
 import {
   formatComparison,
   formatEntryTermCheck,

@@ -4,7 +4,7 @@ import { formatNodeName, type LogIndex, type ServerId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import type { QuorumCount, RuleId, RuleOutcome, RuleValues, TermComparison } from '#core/raft/model/rules.ts'
 import type { SettingKey } from '#core/scenario/settings/definition.ts'
-import { formatNodeList } from '../../narration/sentence.ts'
+import { formatNodeList } from '../../narration/node-list.ts'
 
 /**
  * What a server compared, and what it did as a result, such as `['term 3 < currentTerm 4', 'reply success = false']`.

@@ -22,6 +22,7 @@ import { formatCommandList } from '../command-list.ts'
 import { describeLostWrite } from '../forced-configuration.ts'
 import { describeLinks, formatLinkList } from '../link-list.ts'
 import { describeMessageKind } from '../message-phrases.ts'
+import { formatNodeList } from '../node-list.ts'
 import type { OpeningClaimId } from '../opening.ts'
 import { describeQuorumCount, describeRunningVoterShortage } from '../quorum.ts'
 import { formatRemedies } from '../remedies.ts'
@@ -29,7 +30,6 @@ import {
   describeDuration,
   formatCommandInSentence,
   formatEntryRange,
-  formatNodeList,
   formatPartitionGroups,
   formatSentenceParts,
   type SentencePart,

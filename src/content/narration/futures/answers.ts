@@ -7,9 +7,10 @@ import { unreachable } from '#core/base/assert.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { formatList, joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatNodeList } from '../node-list.ts'
 import { describeOneWayLinks } from '../one-way-links.ts'
 import { describeRunningVoterShortage } from '../quorum.ts'
-import { describeDuration, formatNodeList } from '../sentence.ts'
+import { describeDuration } from '../sentence.ts'
 
 /** Display text for the answer to a question about the cluster: a short answer and its supporting sentences. */
 export interface ClusterQuestionAnswerText {

@@ -6,8 +6,8 @@ import type { ElectionForecast } from '#analysis/ask/elections.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { msg, t } from '#core/i18n/translate.ts'
+import { formatNodeList } from '../node-list.ts'
 import { describeOneWayLinks } from '../one-way-links.ts'
-import { formatNodeList } from '../sentence.ts'
 
 /** Returns the sentence that answers "Who can win an election now?", such as `S2, S3 and S5 can win.` */
 export function describeElectionWinners(electionForecasts: readonly ElectionForecast[]): string {

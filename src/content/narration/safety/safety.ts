@@ -12,7 +12,7 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { PaperSection } from '#core/raft/model/facts.ts'
 import { formatCommandAsInLog, formatEntryPayload } from '#core/raft/model/format-command.ts'
 import { formatCommandResult } from '#core/raft/model/format-result.ts'
-import { formatNodeList } from '../sentence.ts'
+import { formatNodeList } from '../node-list.ts'
 
 /** A safety property's display name, definition and section in the Raft paper. */
 export interface SafetyPropertyText {

@@ -12,7 +12,7 @@ import {
 import { formatList } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { BrokenAssumption, Fact } from '#core/simulation/model/facts.ts'
-import { formatNodeList } from '../sentence.ts'
+import { formatNodeList } from '../node-list.ts'
 
 /** Whether a safety property holds at some point in a run. `note` is a caveat to show with the status. */
 export type SafetyPropertyStatus = { readonly note: string | null } & (

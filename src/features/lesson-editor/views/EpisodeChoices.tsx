@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react'
 import { formatEpisodeLabel } from '#content/narration/episodes.ts'
-import { describeDuration, formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
+import { describeDuration } from '#content/narration/sentence.ts'
 import { formatNodeName, micros } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'

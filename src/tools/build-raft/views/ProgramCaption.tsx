@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { formatClaim } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { formatNodeName, serverId } from '#core/base/ids.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'

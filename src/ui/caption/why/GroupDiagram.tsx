@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react'
 import { formatClaim } from '#content/narration/facts/claim.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -6,7 +6,8 @@
 
 import { allowsKind, getGoalMoves, isMoveAllowed, MESSAGE_CONTROLS } from '#analysis/goals/controls.ts'
 import { describeIntervention } from '#content/narration/interventions.ts'
-import { formatNodeList, formatPartitionGroups } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
+import { formatPartitionGroups } from '#content/narration/sentence.ts'
 import { describeSettingsChange } from '#content/narration/settings.ts'
 import { formatNodeName } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { buttonProps } from '../../../components/button-props.ts'

@@ -1,6 +1,6 @@
 import { greatest } from 'd3-array'
 import { getSides, hasCut } from '#analysis/queries/partition.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Sides } from '#core/simulation/cluster/partition.ts'

@@ -3,7 +3,7 @@
 
 import { least, tickStep } from 'd3-array'
 import { includesMove } from '#analysis/goals/controls.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { clamp } from '#core/base/clamp.ts'
 import { micros, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
