@@ -74,11 +74,12 @@ function planAction(
   }
 }
 
-/** Replaces the script's future by a plan. Playback goes to its first intervention, and tells the others in turn. */
+/** Replaces the script's future by a plan. Playback goes to its first beat, and tells the others in turn. */
 function addPlan(run: Run, { setup, state, at }: SimulationForkPoint, { script }: Plan): void {
   const { steps, script: oldScript } = run.state.getState().scenario
   const shown = getWorldPosition(state, at)
-  const after = script[0]?.at === at ? { at, skip: script[0].skip + 1 } : shown
+  const isOfFirstBeat = (item?: ScriptItem) => item?.at === at && item.act.kind === script[0]?.act.kind
+  const after = { at, skip: shown.skip + [...script, undefined].findIndex((item) => !isOfFirstBeat(item)) }
   const items: ScriptItem[] = [...setup.script, ...script]
   const keptCount = run.state.getState().frame?.interventionCount ?? 0
   editScenario(run, { ...run.player.getBookmark(), ...shown }, after, (draft) => {

@@ -8,7 +8,7 @@ import { pausePlayback } from './playback.ts'
 import { getWaitingActionsStore, letTimeRun } from './quick-actions.ts'
 
 /** How long a rest lasts at Auto speed if another action is waiting. Its caption has been on screen during a hold. */
-const SHORT_REST_MS = 1500
+const SHORT_REST_MS = 2400
 
 /**
  * Plays a plan that has just been added to the script, and rests at its end if it has a rest.
@@ -55,7 +55,9 @@ export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}
       finish()
       if (typeof state.operations.at(-1) !== 'object' || !wasPlaying) return
       if (isOutcomeShown && plan.rest !== null) pausePlayback(run)
-      if (!isOutcomeShown && !isQuiet) showUndoToast(run, t('Your change ended the planned action here.'))
+      // A toast that was shown now would be dismissed by the very edit that it is about.
+      if (!isOutcomeShown && !isQuiet)
+        queueMicrotask(() => showUndoToast(run, t('Your change ended the planned action here.')))
     }),
     store.subscribe((state) => {
       if (state.plan === plan) return

@@ -1,5 +1,5 @@
 import { formatMessageTitle } from '#content/narration/messages.ts'
-import { formatNodeList } from '#content/narration/sentence.ts'
+import { formatNodeList } from '#content/narration/node-list.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
