@@ -13,7 +13,7 @@ import { median, sum } from 'd3'
 import { type Micros, millis } from '#core/base/ids.ts'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
+import { DEFAULT_SCENARIO, FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { expireElectionTimer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { World } from '#core/simulation/world.ts'
 import { buildWebPage } from '#services/sharing/web-page.ts'
@@ -32,6 +32,7 @@ import {
   measureSlowestClickMs,
   measureSlowStartupMs,
   measureTabMemoryMb,
+  measureUntilShownMs,
   openUrlAndStartPlayback,
   readFirstContentMs,
   sampleMemoryMb,
@@ -60,6 +61,7 @@ const SECTIONS = {
   realtime: measureRealTime,
   dragging: measureDragging,
   answers: measureAnswers,
+  directing: measureDirecting,
   cpu: measureCpu,
   idle: measureIdleWork,
   memory: measureMemory,
@@ -336,6 +338,50 @@ async function measureAnswers(): Promise<void> {
         const times: number[] = []
         while (times.length < 5) times.push(await measureAnswerMs(page, () => ask(page)))
         report(`answer about ${subject}, ${name}, ms`, [median(times) ?? Number.NaN], { max: 100 })
+      }
+    })
+}
+
+/** Measures how soon each directed action has an effect on the ring, once one has been used. */
+async function measureDirecting(): Promise<void> {
+  const choose = async (page: Page, item: string) => {
+    await page.getByRole('button', { name: 'More actions' }).click()
+    await page.getByRole('menuitem', { name: item }).click()
+  }
+  const actions: Record<string, [effect: string, act: (page: Page) => Promise<void>]> = {
+    elect: [
+      '.server[aria-label*=candidate]',
+      async (page) => {
+        await page.locator('.server[aria-label*=follower]').first().click()
+        await page.keyboard.press('e')
+      },
+    ],
+    'split the vote': ['.server[aria-label*=crashed]', (page) => choose(page, 'split the vote')],
+    'crash during a write': [
+      '[aria-label^="Client C1"]',
+      async (page) => {
+        await choose(page, 'Crash during a write')
+        await page.getByRole('button', { name: 'Send and crash' }).click()
+      },
+    ],
+  }
+  for (const [name, servers, ms] of [
+    ['5 servers', 5, 1000],
+    ['9 servers', 9, 1000],
+    ['9 servers, after an hour', 9, 3_600_000],
+  ] as const)
+    await withFreshBrowserPage(browser, async (page) => {
+      await page.goto(
+        current.url + (await encodeLinkFor(current, { ...FRESH_SCENARIO, servers }, millis(ms))),
+      )
+      for (const [action, [effect, act]] of Object.entries(actions)) {
+        const times: number[] = []
+        while (times.length < 5) {
+          await page.waitForFunction(hasSettled, { frames: 0 })
+          times.push(await measureUntilShownMs(page, effect, () => act(page)))
+          for (const key of ['Space', 'Control+z']) await page.keyboard.press(key)
+        }
+        report(`${action}, ${name}, ms`, [median(times) ?? Number.NaN], { max: 100 })
       }
     })
 }

@@ -197,6 +197,16 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
 export const hasUnfinishedActions = (run: Run): boolean =>
   getWaitingActionsStore(run).getState().actions.length > 0 || isPlanUnderWay(run)
 
+/** Whether there is a leader or, if actions are unfinished, whether there should be one after them. */
+export function expectsLeader(run: Run): boolean {
+  const last = getWaitingActionsStore(run)
+    .getState()
+    .actions.findLast((action) => action === 'crashLeader' || isDirected(action) || sendsNewCommand(action))
+  if (last !== undefined) return sendsNewCommand(last) || getActionKind(last) === 'elect'
+  if (isInsidePlan(run) && getPlanStore(run).getState().plan?.rest === null) return true
+  return currentLeader(run.state.getState().frame?.servers ?? []) !== null
+}
+
 /** Makes playback go on for a waiting action, also past the end of a step forward or of a link's walkthrough. */
 export function letTimeRun(run: Run): void {
   if (run.state.getState().stepping !== null) pausePlayback(run)

@@ -18,7 +18,8 @@ export type UiCommandId =
   | `time.${'next' | 'previous'}${'Election' | 'Commit' | 'Intervention'}`
   | `tool.${'select' | 'crash' | 'timeout' | 'elect' | 'write' | 'partition' | 'members' | 'command'}`
   | `cluster.${'selectServer' | 'isolate' | 'heal' | 'powerCut' | 'restartAll' | 'addLearner' | 'retry'}`
-  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'splitVote' | 'selectMessage' | 'dropMessage'}`
+  | `cluster.${'send' | 'crashLeader' | 'crashLeaderAndDrop' | 'split' | 'selectMessage' | 'dropMessage'}`
+  | `cluster.${'splitVote' | 'crashAndSplitVote'}`
   | `edit.${'variables' | 'log' | 'timer' | 'message' | 'board'}`
   | `sites.${keyof typeof SITE_PRESETS}`
   | `page.${'undo' | 'redo' | 'cancel' | 'theme'}`

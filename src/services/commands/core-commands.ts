@@ -27,6 +27,7 @@ import {
 } from '../actions/playback.ts'
 import {
   cancelWaitingActions,
+  expectsLeader,
   findOfferedRetry,
   requestQuickAction,
   undoLastClick,
@@ -221,13 +222,8 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       enabled: canDirectRun,
       run: (run) => toggleRingTool(run, 'write'),
     },
-    {
-      id: 'cluster.splitVote',
-      label: t('Split the vote'),
-      keywords: [t('tie, crash the leader and split the vote')],
-      enabled: canDirectRun,
-      run: (run) => requestQuickAction(run, { kind: 'splitVote' }),
-    },
+    createSplitVoteCommand('splitVote', t('Split the vote')),
+    createSplitVoteCommand('crashAndSplitVote', t('Crash the leader and split the vote')),
     createQuickCommand('split', t('Split the network')),
     { id: 'cluster.heal', label: t('Heal the network'), keys: ['h'], enabled: canEditRun, run: healAllLinks },
     {
@@ -340,6 +336,17 @@ function createQuickCommand(action: 'send' | 'crashLeader' | 'split', label: str
     label,
     enabled: canEditRun,
     run: (run) => requestQuickAction(run, action),
+  }
+}
+
+/** One action has two commands, so that its label can say whether it crashes a leader. Only the one that fits is enabled. */
+function createSplitVoteCommand(name: 'splitVote' | 'crashAndSplitVote', label: string): UiCommand {
+  return {
+    id: `cluster.${name}`,
+    label,
+    keywords: [t('tie, tied election')],
+    enabled: (run) => canDirectRun(run) && expectsLeader(run) === (name === 'crashAndSplitVote'),
+    run: (run) => requestQuickAction(run, { kind: 'splitVote' }),
   }
 }
 

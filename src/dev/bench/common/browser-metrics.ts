@@ -158,20 +158,29 @@ export async function measureSlowestClickMs(page: Page, name: string): Promise<n
 export async function measureAnswerMs(page: Page, ask: () => Promise<void>): Promise<number> {
   for (const key of ['Escape', 'Escape']) await page.keyboard.press(key)
   await page.locator('.why-subject').waitFor({ state: 'detached' })
+  return measureUntilShownMs(page, '.why-subject', ask)
+}
+
+/** Calls `act`, and returns the ms from its last click or key until an element is painted. */
+export async function measureUntilShownMs(
+  page: Page,
+  selector: string,
+  act: () => Promise<void>,
+): Promise<number> {
   await sleep(WARM_UP_MS)
-  const answer = await page.evaluateHandle(() => {
+  const shown = await page.evaluateHandle((selector) => {
     let inputMs = Number.NaN
     for (const type of ['pointerup', 'keydown'])
       addEventListener(type, ({ timeStamp }) => (inputMs = timeStamp), { capture: true })
     const waitForPaint = async () => {
-      while (document.querySelector('.why-subject') === null) await new Promise(requestAnimationFrame)
+      while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame)
       await new Promise((resolve) => setTimeout(resolve))
       return performance.now() - inputMs
     }
     return { ms: waitForPaint() }
-  })
-  await ask()
-  return answer.evaluate(({ ms }) => ms)
+  }, selector)
+  await act()
+  return shown.evaluate(({ ms }) => ms)
 }
 
 /** Long enough to take a message or a timer in a link's run. */

@@ -9,10 +9,10 @@ import { ChevronDown } from 'lucide-react'
 import { type MouseEvent, useMemo } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
-import { currentLeader } from '#analysis/queries/cluster.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import {
+  expectsLeader,
   findOfferedRetry,
   getWaitingActionsStore,
   isDirected,
@@ -172,9 +172,7 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   const command = useThrottledRunState(useShallow(({ frame }) => frame && findOfferedRetry(run, frame)))
   const presenting = useUiState(isPresenting)
   const canDirect = useLessonPlayback(canDirectRun)
-  const hasLeader = useThrottledRunState(
-    ({ frame }) => frame !== null && currentLeader(frame.servers) !== null,
-  )
+  const hasLeader = useThrottledRunState(() => expectsLeader(run))
   // The directed actions have no button that could show that they wait.
   const count = useStore(getWaitingActionsStore(run), ({ actions }) => actions.filter(isDirected).length)
   const trigger = (
@@ -206,12 +204,7 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
     presenting && canEditServers && { kind: 'command', command: 'dialog.settings', label: t('Settings…') },
     { kind: 'separator' },
     canDirect && { kind: 'command', command: 'tool.write' },
-    canDirect && {
-      kind: 'command',
-      command: 'cluster.splitVote',
-      ...(hasLeader && { label: t('Crash the leader and split the vote') }),
-    },
-    { kind: 'command', command: 'cluster.crashLeaderAndDrop' },
+    canDirect && { kind: 'command', command: hasLeader ? 'cluster.crashAndSplitVote' : 'cluster.splitVote' },
     // Split and Heal share one button in the bar, which may be showing something else, so both are always listed here.
     { kind: 'command', command: 'cluster.split' },
     { kind: 'command', command: 'cluster.heal', showsShortcut: true },
