@@ -107,8 +107,11 @@ export const getActionKind = (action: QuickAction) => (typeof action === 'string
 const DIRECTED_KINDS = ['elect', 'splitVote', 'crashDuringWrite']
 
 /** Whether an action names an outcome. */
-export const isDirected = (action: QuickAction): action is DirectedAction =>
+const isDirected = (action: QuickAction): action is DirectedAction =>
   DIRECTED_KINDS.includes(getActionKind(action))
+
+/** Counts the waiting actions that name an outcome. */
+export const countDirectedActions = ({ actions }: WaitingActions): number => actions.filter(isDirected).length
 
 /** Whether a stored value is a one-click action. */
 export const isQuickAction = (action: QuickAction): boolean =>
@@ -322,7 +325,7 @@ function performNextWaitingAction(run: Run): void {
       getTraits(next).perform(run, frame)
     }
     // A rest waits for the user, who has already chosen something that takes time.
-    if (isAtRest && store.getState().actions.length > 0) letTimeRun(run)
+    if (isAtRest && !isPlanUnderWay(run) && store.getState().actions.length > 0) letTimeRun(run)
   })
 }
 

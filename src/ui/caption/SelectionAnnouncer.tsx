@@ -1,8 +1,10 @@
 import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 import { formatNodeList } from '#content/narration/node-list.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool, RunState } from '#engine/client/run/state.ts'
+import { countDirectedActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
 import { findSelectedTarget, toPartitionGroups } from '#services/selection/selection.ts'
 import { useRun } from '../components/hooks/run-context.ts'
 import { describeRecipients, formatTarget } from '../components/selectors/target-names.ts'
@@ -13,7 +15,10 @@ import { describeRecipients, formatTarget } from '../components/selectors/target
  * event, and both must be announced.
  */
 export function SelectionAnnouncer() {
-  const { state } = useRun()
+  const run = useRun()
+  const { state } = run
+  // A directed action that has to wait leaves no button whose label could say so.
+  const count = useStore(getWaitingActionsStore(run), countDirectedActions)
   const [text, setText] = useState('')
   useEffect(() => {
     setText(describeSelection(state.getState()) ?? '')
@@ -25,7 +30,7 @@ export function SelectionAnnouncer() {
   }, [state])
   return (
     <p className="visually-hidden" aria-live="polite" aria-atomic="true">
-      {text}
+      {count > 0 ? joinSentences(text, t('{count} queued', { count })) : text}
     </p>
   )
 }

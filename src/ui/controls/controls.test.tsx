@@ -345,7 +345,6 @@ describe('on the ring', () => {
 
 describe('the action bar', () => {
   test.for([
-    ['Pause S2', 'Resume S2', ['Pause', 'Resume']],
     ['Crash S2', 'Restart S2', ['Crash', 'Restart']],
     ['Isolate S2', 'Heal all links', ['Isolate', 'Heal']],
   ] as const)('turns %s into %s', async ([first, second, kinds]) => {
@@ -354,6 +353,16 @@ describe('the action bar', () => {
     await click(first)
     await click(second)
     expect(listInterventions(run)).toMatchObject([{ kind: kinds[0], server: 2 }, { kind: kinds[1] }])
+  })
+
+  test('pauses and resumes a server from its menu', async () => {
+    const run = await renderBars(10)
+    await press('2')
+    for (const label of ['Pause', 'Resume']) {
+      await click('More for S2')
+      await choose(label)
+    }
+    expect(listInterventions(run)).toEqual(['Pause', 'Resume'].map((kind) => ({ kind, server: 2 })))
   })
 
   test('offers one way to heal, whether the selected server is the isolated one or not', async () => {
@@ -369,9 +378,10 @@ describe('the action bar', () => {
   test('says why a server that is down cannot be paused or time out', async () => {
     const run = await renderBars(10)
     await press('2', 'x')
-    expect(isDisabled('Time out S2')).toBe(true)
-    await click('Pause S2')
+    await click('Time out S2')
     expect([readToast(), listInterventions(run).length]).toEqual(['S2 is down.', 1])
+    await click('More for S2')
+    expect(screen.getByRole('menuitem', { name: /^Pause.*S2 is down/ }).ariaDisabled).toBe('true')
   })
 
   test.for([

@@ -12,10 +12,10 @@ import { useShallow } from 'zustand/shallow'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import {
+  countDirectedActions,
   expectsLeader,
   findOfferedRetry,
   getWaitingActionsStore,
-  isDirected,
   sendsNewCommand,
 } from '#services/actions/quick-actions.ts'
 import { findRepairToReplay } from '#services/actions/replay.ts'
@@ -174,7 +174,7 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   const canDirect = useLessonPlayback(canDirectRun)
   const hasLeader = useThrottledRunState(() => expectsLeader(run))
   // The directed actions have no button that could show that they wait.
-  const count = useStore(getWaitingActionsStore(run), ({ actions }) => actions.filter(isDirected).length)
+  const count = useStore(getWaitingActionsStore(run), countDirectedActions)
   const trigger = (
     <Button aria-label={t('More actions')} className="more-actions">
       {t('More')}
