@@ -3,13 +3,13 @@
 
 import type { Run } from '#engine/client/run/run.ts'
 import { isPlanUnderWay } from '#services/actions/plan-state.ts'
+import { isQuickAction, restoreWaitingActions } from '#services/actions/quick-actions.ts'
 import {
   getWaitingActionsStore,
-  isQuickAction,
   notifyActionsCanceled,
   type WaitingActions,
   waitingRunsStore,
-} from '#services/actions/quick-actions.ts'
+} from '#services/actions/waiting-actions.ts'
 import { getOpenScenarioId } from '#services/persistence/open-scenario.ts'
 import { notifyIfActionsAreLeftOut } from '#services/sharing/waiting-notice.ts'
 import { declareStored } from '#services/storage/stored-value.ts'
@@ -83,7 +83,7 @@ function resume(run: Run, { scenarioId, queue, hasOthers }: SavedActions): boole
     if (scenarioId !== getOpenScenarioId(run) || !queue.actions.every(isQuickAction)) return false
     const store = getWaitingActionsStore(run)
     // The position is not on screen yet, so an earlier frame must not count as a rewind.
-    store.setState({ ...queue, requestedAtEventCount: 0 })
+    restoreWaitingActions(run, { ...queue, requestedAtEventCount: 0 })
     void run.player.settled().then(() => {
       store.setState({ requestedAtEventCount: run.state.getState().frame?.eventCount ?? 0 })
     })

@@ -11,7 +11,8 @@ import './direct.ts'
 import { addIntervention, renameScenario, undoEdit } from './edit.ts'
 import { findPlanRest } from './plan-state.ts'
 import { pausePlayback, resumePlayback, seekToTime } from './playback.ts'
-import { hasUnfinishedActions, type QuickAction, requestQuickAction } from './quick-actions.ts'
+import { requestQuickAction } from './quick-actions.ts'
+import { hasUnfinishedActions, type QuickAction } from './waiting-actions.ts'
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['setTimeout'] })
@@ -134,6 +135,18 @@ test('one-click actions wait for the end of a plan, and then for a leader', asyn
   await user.finish()
   expect(user.readScript().slice(-3)).toEqual(['Crash', 'Restart', 'Command'])
   expect(readToast()).toBeUndefined()
+})
+
+test('the timers get no turn between a plain crash and an election that waits behind it', async () => {
+  const user = await open()
+  const restartS1 = { kind: 'restart', server: serverId(1) } as const
+  await user.click(elect(1), 'crashLeader', elect(2), crash(), restartS1, elect(4))
+  await user.finish()
+  const { script } = user.readState().scenario
+  const timeOf = (kind: string, server: number) =>
+    script.findLast(({ act }) => act.kind === kind && 'server' in act && act.server === server)?.at
+  expect(timeOf('TimeOut', 2)).toBe(timeOf('Crash', 1))
+  expect(timeOf('TimeOut', 4)).toBe(timeOf('Restart', 1))
 })
 
 test.for([false, true])('another edit ends a plan and says so (later ones are kept: %s)', async (keeps) => {

@@ -19,18 +19,23 @@ import { copySimulation } from './copy-simulation.ts'
 import { editScenario, isScriptFull, notifyDiscarded, truncateSteps } from './edit.ts'
 import { followPlan } from './follow-plan.ts'
 import type { DirectedAction } from './plan-state.ts'
-import { cancelWaitingActions, notifyActionsCanceled, requestQuickAction } from './quick-actions.ts'
 import { showToastUntilRunChanges } from './run-toast.ts'
 import { suggestCommand } from './suggestions.ts'
+import { cancelWaitingActions, notifyActionsCanceled } from './waiting-actions.ts'
 
-/**
- * Plans an action at the displayed position, and plays it. If it has no plan, a toast says why.
- * @param operations The run's edits when the action's turn came. One more, while its code loads, cancels it.
- */
+/** An action's turn in the queue. */
+interface Turn {
+  /** The run's edits when the turn came. One more, while this code loads, cancels the action. */
+  readonly operations: readonly EditOperation[]
+  /** Asks for the action once more, at the position that is displayed then. */
+  readonly requestAgain: () => void
+}
+
+/** Plans an action at the displayed position, and plays it. If it has no plan, a toast says why. */
 export async function direct(
   run: Run,
   action: DirectedAction,
-  operations: readonly EditOperation[],
+  { operations, requestAgain }: Turn,
 ): Promise<void> {
   await run.player.settled()
   const { scenario, frame } = run.state.getState()
@@ -43,7 +48,7 @@ export async function direct(
     ...pending.filter(isInitialSettingsChange),
   ]
   const later = pending.filter((item) => !isInitialSettingsChange(item))
-  if (run.keepsLaterInterventions && later.length > 0) return offerLaterStart(run, action)
+  if (run.keepsLaterInterventions && later.length > 0) return offerLaterStart(run, requestAgain)
 
   const setup = { ...scenario, script: past }
   const state = await copySimulation(run, setup, frame.eventCount)
@@ -94,12 +99,12 @@ function refuse(run: Run, why: PlanRefusal): void {
   if (why.refusal !== 'isLeader') cancelWaitingActions(run)
 }
 
-function offerLaterStart(run: Run, action: DirectedAction): void {
+function offerLaterStart(run: Run, requestAgain: () => void): void {
   const lastAt = run.state.getState().scenario.script.at(-1)?.at ?? micros(0)
   const text = t('Later interventions are kept here, so this action can start only after the last one.')
   showToastUntilRunChanges(run, text, {
     label: t('Start it there'),
-    run: () => void run.player.seek(afterEventsAt(lastAt)).then(() => requestQuickAction(run, action)),
+    run: () => void run.player.seek(afterEventsAt(lastAt)).then(requestAgain),
   })
   cancelWaitingActions(run)
 }

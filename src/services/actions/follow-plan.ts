@@ -5,7 +5,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { showUndoToast } from './edit.ts'
 import { getPlanStore, type PlayingPlan } from './plan-state.ts'
 import { pausePlayback } from './playback.ts'
-import { getWaitingActionsStore, letTimeRun } from './quick-actions.ts'
+import { getWaitingActionsStore, letTimeRun } from './waiting-actions.ts'
 
 /** How long a rest lasts at Auto speed if another action is waiting. Its caption has been on screen during a hold. */
 const SHORT_REST_MS = 2400

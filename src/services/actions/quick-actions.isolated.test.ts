@@ -34,17 +34,17 @@ import {
 } from './cluster.ts'
 import { addInterventions, undoEdit } from './edit.ts'
 import { pausePlayback, resumePlayback, seekToStart, seekToTime } from './playback.ts'
-import {
-  cancelWaitingActions,
-  getWaitingActionsStore,
-  type QuickAction,
-  requestQuickAction,
-  undoLastClick,
-} from './quick-actions.ts'
+import { requestQuickAction } from './quick-actions.ts'
 import { findRepairToReplay } from './replay.ts'
 import { sendCommand } from './send-command.ts'
 import { changeRunSettings } from './settings.ts'
 import { findCutOffLeader, findServerToRestart, findWorkingLeader, suggestCommand } from './suggestions.ts'
+import {
+  cancelWaitingActions,
+  getWaitingActionsStore,
+  type QuickAction,
+  undoLastClick,
+} from './waiting-actions.ts'
 
 stubAnimationFrames()
 

@@ -5,7 +5,6 @@
 // A directed action, such as Elect, keeps its place in the queue, and every action waits for the end of its plan.
 
 import { dequal } from 'dequal'
-import { createStore } from 'zustand/vanilla'
 import {
   findCommandToRetry,
   isWriteStranded,
@@ -15,34 +14,31 @@ import {
 import { canElectLeader, currentLeader } from '#analysis/queries/cluster.ts'
 import { isInOutline } from '#analysis/story/outline.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { t } from '#core/i18n/translate.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
-import type { RunState } from '#engine/client/run/state.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
-import { addToToast, notifyChunkLoadError, uiStore } from '../ui-state/ui-store.ts'
+import { notifyChunkLoadError } from '../ui-state/ui-store.ts'
 import { crashServers } from './cluster.ts'
-import { addIntervention, undoEdit } from './edit.ts'
+import { addIntervention } from './edit.ts'
 import { freezeTime } from './freeze-time.ts'
-import {
-  type DirectedAction,
-  findPlanRest,
-  getPlanStore,
-  isInsidePlan,
-  isPlanUnderWay,
-} from './plan-state.ts'
-import { getPlaybackStatus, pausePlayback, resumePlayback } from './playback.ts'
+import { type DirectedAction, findPlanRest, getPlanStore, isPlanUnderWay } from './plan-state.ts'
+import { getPlaybackStatus } from './playback.ts'
 import { sendCommand } from './send-command.ts'
 import { chooseMinority, findWorkingLeader } from './suggestions.ts'
-
-/** A one-click action that may have to wait. One without arguments is just its name, unless it is directed. */
-export type QuickAction = PlainAction | DirectedAction | ServerAction
-
-type PlainAction = 'send' | 'sendToMajority' | 'retry' | 'crashLeader' | 'split' | 'heal'
-/** These wait only for a plan. */
-type ServerAction = { readonly kind: 'restart' | 'sendTo'; readonly server: ServerId }
+import {
+  DIRECTED_KINDS,
+  getActionKind,
+  getWaitingActionsStore,
+  isDirected,
+  letTimeRun,
+  listRepeatableActions,
+  type PlainAction,
+  type QuickAction,
+  sendsNewCommand,
+  type WaitingActions,
+} from './waiting-actions.ts'
 
 interface QuickActionTraits {
   /**
@@ -101,27 +97,12 @@ const QUICK_ACTIONS: Readonly<Record<PlainAction, QuickActionTraits>> = {
   },
 }
 
-/** Returns the name of an action, without its arguments. */
-export const getActionKind = (action: QuickAction) => (typeof action === 'string' ? action : action.kind)
-
-const DIRECTED_KINDS = ['elect', 'splitVote', 'crashDuringWrite']
-
-/** Whether an action names an outcome. */
-const isDirected = (action: QuickAction): action is DirectedAction =>
-  DIRECTED_KINDS.includes(getActionKind(action))
-
-/** Counts the waiting actions that name an outcome. */
-export const countDirectedActions = ({ actions }: WaitingActions): number => actions.filter(isDirected).length
-
 /** Whether a stored value is a one-click action. */
 export const isQuickAction = (action: QuickAction): boolean =>
   (typeof action === 'string'
     ? Object.keys(QUICK_ACTIONS)
     : [...DIRECTED_KINDS, 'restart', 'sendTo']
   ).includes(getActionKind(action))
-
-/** Whether an action sends a command that has not been sent before, to whichever server leads. */
-export const sendsNewCommand = (action: unknown): boolean => action === 'send' || action === 'sendToMajority'
 
 function getTraits(action: QuickAction): QuickActionTraits {
   if (typeof action === 'string') return QUICK_ACTIONS[action]
@@ -150,7 +131,7 @@ function startPlanning(run: Run, action: DirectedAction): void {
   const unfreeze = freezeTime(run)
   getPlanStore(run).setState({ isBusy: true })
   const planning = import('./direct.ts').then(
-    ({ direct }) => direct(run, action, operations),
+    ({ direct }) => direct(run, action, { operations, requestAgain: () => requestQuickAction(run, action) }),
     notifyChunkLoadError,
   )
   void trackWork(planning).finally(() => {
@@ -166,16 +147,13 @@ const mustWait = (
 ) =>
   isPlanUnderWay(run) || earlier.some(isDirected) || getTraits(action).mustWait(frame, earlier, isPaused, run)
 
-/** Lists the waiting actions that a click could repeat by mistake. After a directed action, the cluster will be another. */
-export const listRepeatableActions = ({ actions }: WaitingActions): readonly QuickAction[] =>
-  actions.slice(actions.findLastIndex(isDirected) + 1)
-
 /**
  * Performs a one-click action as an undoable edit. If it is too early, the action is queued, and a paused run
  * resumes. A new command can be queued several times, but any other action only once in a row.
  */
 export function requestQuickAction(run: Run, action: QuickAction): void {
   const store = getWaitingActionsStore(run)
+  watchQueue(run)
   run.withSettledFrame((frame) => {
     const { actions } = store.getState()
     const repeatable = isDirected(action) ? actions.slice(-1) : listRepeatableActions(store.getState())
@@ -196,118 +174,29 @@ export function requestQuickAction(run: Run, action: QuickAction): void {
   })
 }
 
-/** Whether the user has asked for something that has yet to happen, so that the cluster on screen will not last. */
-export const hasUnfinishedActions = (run: Run): boolean =>
-  getWaitingActionsStore(run).getState().actions.length > 0 || isPlanUnderWay(run)
-
-/** Whether there is a leader or, if actions are unfinished, whether there should be one after them. */
-export function expectsLeader(run: Run): boolean {
-  const last = getWaitingActionsStore(run)
-    .getState()
-    .actions.findLast((action) => action === 'crashLeader' || isDirected(action) || sendsNewCommand(action))
-  if (last !== undefined) return sendsNewCommand(last) || getActionKind(last) === 'elect'
-  if (isInsidePlan(run) && getPlanStore(run).getState().plan?.rest === null) return true
-  return currentLeader(run.state.getState().frame?.servers ?? []) !== null
-}
-
-/** Makes playback go on for a waiting action, also past the end of a step forward or of a link's walkthrough. */
-export function letTimeRun(run: Run): void {
-  if (run.state.getState().stepping !== null) pausePlayback(run)
-  if (!isInsidePlan(run)) run.player.setLimit(null)
-  resumePlayback(run)
-}
-
 /** Returns the command that Retry stands for: the one whose retry is waiting, or else the next to retry, or `null`. */
 export function findOfferedRetry(run: Run, frame: Frame): KeyValueCommand | null {
   const { actions, commandToRetry = null } = getWaitingActionsStore(run).getState()
   return actions.includes('retry') ? commandToRetry : findCommandToRetry(frame)
 }
 
-/**
- * Drops the actions that are waiting, and returns whether there were any.
- * @param isRequested Whether the user has asked for just that. Otherwise, a toast tells them.
- */
-export function cancelWaitingActions(run: Run, { isRequested = false } = {}): boolean {
+/** Puts actions back into a run's queue, as after a reload. */
+export function restoreWaitingActions(run: Run, queue: WaitingActions): void {
+  watchQueue(run)
+  getWaitingActionsStore(run).setState(queue)
+}
+
+/** From now on, checks a run's queue whenever an action may have stopped having to wait. */
+const watchQueue = memoizePerRun((run) => {
   const store = getWaitingActionsStore(run)
-  const wasWaiting = store.getState().actions.length > 0
-  if (wasWaiting) store.setState({ actions: [] })
-  if (wasWaiting && !isRequested) notifyActionsCanceled()
-  return wasWaiting
-}
-
-/** Tells the user that some of their clicks will not happen. */
-export function notifyActionsCanceled(): void {
-  const text = t(/* id: waitingActionsCanceled */ 'Actions that were still waiting have been canceled.')
-  if (!uiStore.getState().toast?.text.includes(text)) addToToast(text)
-}
-
-/** Takes back the user's last click. That is the newest waiting action, or else the last edit. */
-export function undoLastClick(run: Run): void {
-  const store = getWaitingActionsStore(run)
-  const { actions } = store.getState()
-  if (actions.length > 0) store.setState({ actions: actions.slice(0, -1) })
-  else undoEdit(run)
-}
-
-/** Drops the latest click on an action that is waiting. The others stay in the queue. */
-export function cancelWaitingAction(run: Run, action: QuickAction): void {
-  getWaitingActionsStore(run).setState(({ actions }) => ({
-    actions: actions.filter((_, i) => i !== actions.lastIndexOf(action)),
-  }))
-}
-
-/** A run's queue of one-click actions. */
-export interface WaitingActions {
-  /** In the order in which they are to be performed. */
-  readonly actions: readonly QuickAction[]
-  /** The number of events that had happened when the newest one was requested. */
-  readonly requestedAtEventCount: number
-  /** The command that Retry offered when it was last pressed. It may offer another by the time that it is performed. */
-  readonly commandToRetry?: KeyValueCommand | null
-  /** The serial number of the last command that was clicked before Heal. Waiting for later ones might never end. */
-  readonly lastSerialBeforeHeal?: number
-}
-
-/** The runs that have waiting actions. Each change of a queue notifies the subscribers. */
-export const waitingRunsStore = createStore<{ readonly runs: readonly Run[] }>(() => ({ runs: [] }))
-
-/** Returns the store of a run's waiting actions. Rewinding, undoing, opening a scenario or closing the run cancels them. */
-export const getWaitingActionsStore = memoizePerRun((run) => {
-  const store = createStore<WaitingActions>(() => ({ actions: [], requestedAtEventCount: 0 }))
   // Act in a microtask, because the player is still handling the frame that it has just published.
   const check = () => {
     if (store.getState().actions.length > 0) queueMicrotask(() => performNextWaitingAction(run))
   }
   run.player.onTick(check)
   getPlanStore(run).subscribe(check)
-  store.subscribe(({ actions }) => {
-    const isWaiting = actions.length > 0
-    run.player.setClickWaiting(isWaiting)
-    const others = waitingRunsStore.getState().runs.filter((other) => other !== run)
-    waitingRunsStore.setState({ runs: isWaiting ? [...others, run] : others })
-  })
-  run.onDropQueuedActions = (wereAny) => {
-    getPlanStore(run).setState({ plan: null })
-    if (!cancelWaitingActions(run) && wereAny) notifyActionsCanceled()
-  }
-  run.state.subscribe((state, before) => {
-    const { actions, requestedAtEventCount } = store.getState()
-    if (actions.length === 0) return
-    if (areActionsObsolete(state, before, requestedAtEventCount)) cancelWaitingActions(run)
-    else if (state.frame !== before.frame) check()
-  })
-  return store
+  run.state.subscribe(({ frame }, before) => frame !== before.frame && check())
 })
-
-/** Whether the user has left the situation in which the actions were requested, or the run has ended. */
-function areActionsObsolete(state: RunState, before: RunState, requestedAtEventCount: number): boolean {
-  const hasUndone = state.redoable.length > before.redoable.length
-  if (hasUndone) return true
-  const { frame } = state
-  if (frame === null) return false
-  const hasRewound = frame.eventCount < requestedAtEventCount
-  return hasRewound || frame.end !== null
-}
 
 /** Performs the first action in the queue that no longer has to wait, if there is one. */
 function performNextWaitingAction(run: Run): void {
@@ -333,7 +222,9 @@ function performNextWaitingAction(run: Run): void {
 const HEAD_START_MS = 200
 
 /** Whether to delay the `next` action until the user has read an outcome, such as the victory that it waited for. */
-function mustShowOutcome(run: Run, { lastEvent }: Frame, next: QuickAction): boolean {
+function mustShowOutcome(run: Run, { lastEvent, servers }: Frame, next: QuickAction): boolean {
+  // Without a leader, the timers would decide in the meantime.
+  if (isDirected(next) && currentLeader(servers) === null) return false
   // Commands that waited together are sent together.
   if (sendsNewCommand(next) && lastEvent?.facts.some(({ kind }) => kind === 'ClientSent')) return false
   const { beat, viewingMs = 0 } = run.player.getMoment() ?? {}

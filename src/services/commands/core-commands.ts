@@ -25,14 +25,9 @@ import {
   stepPlaybackByEvent,
   togglePlayback,
 } from '../actions/playback.ts'
-import {
-  cancelWaitingActions,
-  expectsLeader,
-  findOfferedRetry,
-  requestQuickAction,
-  undoLastClick,
-} from '../actions/quick-actions.ts'
+import { findOfferedRetry, requestQuickAction } from '../actions/quick-actions.ts'
 import { findRepairToReplay, replayEpisode } from '../actions/replay.ts'
+import { cancelWaitingActions, expectsLeader, undoLastClick } from '../actions/waiting-actions.ts'
 import { closeWhy, isWhyOpen, toggleWhy } from '../actions/why.ts'
 import { getLessonStore, goToAdjacentStep } from '../lesson-player/lesson-state.ts'
 import { getOpenGoal, revealAnswerOrAdvance } from '../lesson-player/questions.ts'

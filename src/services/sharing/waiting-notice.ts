@@ -1,5 +1,5 @@
 import { t } from '#core/i18n/translate.ts'
-import { waitingRunsStore } from '../actions/quick-actions.ts'
+import { waitingRunsStore } from '../actions/waiting-actions.ts'
 import { showToast } from '../ui-state/ui-store.ts'
 
 /** Says that a link or a file lacks the waiting actions, which are not in the scenario yet. Empty if there are none. */

@@ -9,7 +9,7 @@ import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { stepPlayback } from '#services/actions/playback.ts'
-import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/quick-actions.ts'
+import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/waiting-actions.ts'
 import { stepLessonOrPlayback } from '#services/commands/core-commands.ts'
 import { interruptWithDetour } from '#services/lesson-player/detour.ts'
 import {

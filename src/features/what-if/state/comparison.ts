@@ -11,7 +11,7 @@ import type { FrameSourcePort } from '#engine/client/workers/simulation-client.t
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { autoplay, pausePlayback, seekToTime } from '#services/actions/playback.ts'
-import { cancelWaitingActions } from '#services/actions/quick-actions.ts'
+import { cancelWaitingActions } from '#services/actions/waiting-actions.ts'
 import { serializeScenarioCompact } from '#services/persistence/scenario-repository.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '#services/ui-state/ui-store.ts'

@@ -2,14 +2,14 @@ import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { isPlanUnderWay } from '#services/actions/plan-state.ts'
+import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
   cancelWaitingAction,
   getActionKind,
   getWaitingActionsStore,
   listRepeatableActions,
   sendsNewCommand,
-} from '#services/actions/quick-actions.ts'
-import { findWorkingLeader } from '#services/actions/suggestions.ts'
+} from '#services/actions/waiting-actions.ts'
 import { type BarButton, pressBarButton } from '#services/commands/bar-buttons.ts'
 import { Button, type ButtonProps } from '../../components/Button.tsx'
 import { useRun, useThrottledRunState } from '../../components/hooks/run-context.ts'

@@ -11,15 +11,15 @@ import { useStore } from 'zustand'
 import { useShallow } from 'zustand/shallow'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { findOfferedRetry } from '#services/actions/quick-actions.ts'
+import { findRepairToReplay } from '#services/actions/replay.ts'
+import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
   countDirectedActions,
   expectsLeader,
-  findOfferedRetry,
   getWaitingActionsStore,
   sendsNewCommand,
-} from '#services/actions/quick-actions.ts'
-import { findRepairToReplay } from '#services/actions/replay.ts'
-import { findWorkingLeader } from '#services/actions/suggestions.ts'
+} from '#services/actions/waiting-actions.ts'
 import {
   type BarButton,
   type BarSlots,

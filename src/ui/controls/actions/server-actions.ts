@@ -25,7 +25,7 @@ import {
   whyCannotChangeMembers,
   whyCannotTransferLeadership,
 } from '#services/actions/leader-requests.ts'
-import { hasUnfinishedActions } from '#services/actions/quick-actions.ts'
+import { hasUnfinishedActions } from '#services/actions/waiting-actions.ts'
 import { canDirectRun } from '#services/commands/core-commands.ts'
 import { electServer, openClientCommandInput } from '#services/selection/selection.ts'
 import { getShortcutHint } from '../../components/extensions/command-table.ts'
