@@ -55,6 +55,8 @@ export interface RecordedTrial {
   readonly future: ForkedSimulation
   /** What has happened up to the victory, or else to the last answer. The future may have run on from there. */
   readonly script: ForkedSimulationScript
+  /** The voters whose latest answer in `script`, to any of the campaigns, was a refusal. */
+  readonly objections: ReadonlyMap<ServerId, AmendedRefusalReason['kind']>
 }
 
 /** The simulated election's time limit, in election timeouts. A candidate may need several terms to win. */
@@ -69,8 +71,8 @@ interface TrialOptions {
   /** False to let a candidate's current election finish. */
   readonly timesOutNow?: boolean
   /**
-   * Whether it waits out a lease, and times out again at once when a term has gone to others. Otherwise, only its own
-   * timer starts further elections, and a rival that wins meanwhile keeps that from running out.
+   * Whether it waits out a lease, waits for slow answers, and times out again at once when a term has gone to others.
+   * Otherwise, only its own timer starts further elections, and a rival that wins meanwhile keeps that from running out.
    */
   readonly persists?: boolean
 }
@@ -110,24 +112,30 @@ export function runElectionTrial(
     server.role === 'leader' &&
     server.currentTerm === initialTerm &&
     isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAnsweredDuringTrial))
-  const observer = new VoteObserver(future, host)
+  const observer = new VoteObserver(future, host, persists)
   world.observer = observer
+  const roundTrips = persists ? 2 * MAX_TIMEOUTS : 2
   const deadline =
-    future.now + MAX_TIMEOUTS * world.settings.electionTimeoutMax + 2 * observer.roundTripMicros
+    future.now + MAX_TIMEOUTS * world.settings.electionTimeoutMax + roundTrips * observer.roundTripMicros
   let timeoutsLeft = persists ? MAX_FURTHER_TIMEOUTS : 0
   if (timesOutNow && server.role !== 'leader') future.interveneNow({ kind: 'TimeOut', server: id })
   for (let eventCount = 0; eventCount < MAX_EVENTS; eventCount++) {
     observer.noteLastAnswer()
-    if (observer.isDecided(persists) || isConfirmedAsLeader()) break
+    if (observer.isDecided() || isConfirmedAsLeader()) break
     // If the caller has limited the number of simulated events, this throws once the limit is exceeded.
     spendEvents(1)
     if (observer.needsNewTerm() && timeoutsLeft-- > 0) future.interveneNow({ kind: 'TimeOut', server: id })
-    else if (!future.advanceWithoutTimeouts(deadline, id)) break
+    else if (!future.advanceWithoutTimeouts(deadline, observer.isWorthWaiting() ? undefined : id)) break
   }
   world.observer = null
-  const { script, ...trial } = observer.result()
-  if (trial.wins || !isConfirmedAsLeader()) return { trial, future, script }
-  return { trial: { ...withoutElection(id, 'leads'), wins: true }, future, script: future.toScript() }
+  const { script, objections, ...trial } = observer.result()
+  if (trial.wins || !isConfirmedAsLeader()) return { trial, future, script, objections }
+  return {
+    trial: { ...withoutElection(id, 'leads'), wins: true },
+    future,
+    script: future.toScript(),
+    objections,
+  }
 }
 
 /** Returns the result for a server that starts no election. */
@@ -147,7 +155,8 @@ export const withoutElection = (
 /** Whether a refusal is due to the candidate's log, which a later term does not change. */
 const isAboutLog = ({ kind }: AmendedRefusalReason): boolean => kind === 'LogBehind' || kind === 'LogShorter'
 
-type RecordedResult = ElectionTrial & Pick<RecordedTrial, 'script'>
+type Recording = Pick<RecordedTrial, 'script' | 'objections'>
+type RecordedResult = ElectionTrial & Recording
 
 const countAnswers = ({ voters, refusals }: Pick<ElectionTrial, 'voters' | 'refusals'>): number =>
   voters.length + refusals.length
@@ -159,12 +168,14 @@ class VoteObserver implements SimulationObserver {
   private readonly world: World
   private readonly id: ServerId
   private readonly host: Host
+  private readonly persists: boolean
   /** A trial starts and stops no server and changes no link, so the reach stays as it was. */
   private readonly isInReach: (id: ServerId) => boolean
   private waitedForDisk = false
   private term: Term | null = null
   private voters: ServerId[] = []
   private refusals: ElectionTrial['refusals'][number][] = []
+  private readonly objections = new Map<ServerId, AmendedRefusalReason['kind']>()
   private wins = false
   /** Set if the server declined to run at its latest timeout, with the configuration that it had then. */
   private declined: { readonly configuration: Configuration; readonly isForLease: boolean } | null = null
@@ -173,12 +184,13 @@ class VoteObserver implements SimulationObserver {
   /** When the server last timed out, or a voter last gave it a new answer. */
   private lastActivityAt: Micros
   /** The future up to where the messages of that activity had all arrived or were overdue, or `null` until then. */
-  private answered: ForkedSimulationScript | null = null
+  private answered: Recording | null = null
   /** `answered` cannot be set before this time, which saves going through the messages after every event. */
   private awaitedUntil = 0
 
-  constructor(future: ForkedSimulation, host: Host) {
+  constructor(future: ForkedSimulation, host: Host, persists: boolean) {
     this.future = future
+    this.persists = persists
     this.world = future.world
     this.id = host.id
     this.host = host
@@ -196,11 +208,13 @@ class VoteObserver implements SimulationObserver {
         return
       case 'VoteGranted':
       case 'PreVoteGranted':
+        if (fact.candidate === this.id) this.objections.delete(fact.server)
         if (!this.isForCurrentElection(fact) || this.voters.includes(fact.server)) return
         this.voters.push(fact.server)
         return this.noteActivity()
       case 'VoteRefused':
       case 'PreVoteRefused':
+        if (fact.candidate === this.id) this.objections.set(fact.server, fact.why.kind)
         if (!this.isForCurrentElection(fact) || this.refusals.some(({ voter }) => voter === fact.server))
           return
         this.refusals.push({ voter: fact.server, why: fact.why })
@@ -247,15 +261,19 @@ class VoteObserver implements SimulationObserver {
   /** Sets `answered` once the time for it has come. Call it after each event. */
   noteLastAnswer(): void {
     const { now, hosts } = this.world
-    if (this.answered !== null || now < this.awaitedUntil) return
+    if (this.answered !== null || now < this.awaitedUntil || !this.future.isInstantOver) return
     const isAwaited = ({ message }: { readonly message: Message }) =>
       this.isOwnRequest(message) || this.isAnswer(message)
     const moving = listMovingMessages(this.world).filter(isAwaited)
     const isUnsent = hosts.some(({ writing }) => writing.heldMessages.some(isAwaited))
     // On a slow link, some retry to a silent server is always on its way.
     const overdueAt = this.lastActivityAt + this.roundTripMicros
-    if ((moving.length === 0 && !isUnsent) || now > overdueAt) this.answered = this.future.toScript()
+    if ((moving.length === 0 && !isUnsent) || now > overdueAt) this.answered = this.record()
     else this.awaitedUntil = Math.min(overdueAt, max(moving, ({ endsAt }) => endsAt) ?? now)
+  }
+
+  private record(): Recording {
+    return { script: this.future.toScript(), objections: new Map(this.objections) }
   }
 
   private isOwnRequest({ kind, from }: Message): boolean {
@@ -267,12 +285,15 @@ class VoteObserver implements SimulationObserver {
   }
 
   /** Whether the candidate has won, declines to run, or cannot win in any term because of its log or its reach. */
-  isDecided(waitsOutLease: boolean): boolean {
+  isDecided(): boolean {
     const { declined } = this
     if (this.wins) return true
-    if (declined?.isForLease && waitsOutLease) return false
+    if (declined?.isForLease && this.persists) return false
     // Entries that are on their way could change who its voters are, or make it one.
-    if (declined !== null) return declined.configuration === this.configuration && !this.awaitsEntries()
+    if (declined !== null)
+      return (
+        declined.configuration === this.configuration && !this.awaitsEntries() && this.future.isInstantOver
+      )
     // Wait for all the answers, so that the result matches what a student gets by comparing the logs.
     if (this.term === null || this.answered === null) return false
     const acceptsLog = (id: ServerId) =>
@@ -284,12 +305,23 @@ class VoteObserver implements SimulationObserver {
   /** Whether the server should time out now, because it was deposed or its term has gone to others. */
   needsNewTerm(): boolean {
     if (this.answered === null || this.declined !== null || !isHostRunning(this.host)) return false
-    // Only time ends a voter's loyalty to its leader.
-    const reasons = this.refusals.map(({ why }) => why.kind)
-    if (reasons.includes('HearsLeader')) return false
+    // A new term changes neither a log nor a voter's loyalty to its leader.
+    if (!this.mayGetQuorum(({ kind }) => kind === 'AlreadyVoted' || kind === 'StaleTerm')) return false
     if (this.host.server.role === 'follower') return true
-    const mayVote = (id: ServerId) => this.isInReach(id) && this.refusals.every(({ voter }) => voter !== id)
-    return reasons.includes('AlreadyVoted') && !this.isQuorum(mayVote)
+    return this.refusals.some(({ why }) => why.kind === 'AlreadyVoted') && !this.mayGetQuorum()
+  }
+
+  /** Whether the server persists in a campaign, and answers are on their way or could still elect it. */
+  isWorthWaiting(): boolean {
+    const isCampaigning = this.term !== null && this.host.server.role !== 'follower'
+    return this.persists && isCampaigning && (this.answered === null || this.mayGetQuorum())
+  }
+
+  /** Whether the servers in reach that have not refused this campaign, or only for a passing reason, are a quorum. */
+  private mayGetQuorum(isPassing: (why: AmendedRefusalReason) => boolean = () => false): boolean {
+    return this.isQuorum(
+      (id) => this.isInReach(id) && this.refusals.every(({ voter, why }) => voter !== id || isPassing(why)),
+    )
   }
 
   private isQuorum(agrees: (id: ServerId) => boolean): boolean {
@@ -306,7 +338,9 @@ class VoteObserver implements SimulationObserver {
     const { id: server, wins, waitedForDisk, voters, refusals, term, previousResult } = this
     // The trial can end in the middle of an election. Assume that it did if fewer servers have answered than in the
     // previous election, and report that one instead. But a win, or a refusal of the log, is conclusive as it is.
-    const isConclusive = wins || refusals.some(({ why }) => isAboutLog(why))
+    // So is a campaign that has been waited out.
+    const isConclusive =
+      wins || refusals.some(({ why }) => isAboutLog(why)) || (this.persists && this.answered !== null)
     const isCutShort =
       previousResult !== null && countAnswers({ voters, refusals }) < countAnswers(previousResult)
     if (isCutShort && !isConclusive) return previousResult
@@ -318,7 +352,7 @@ class VoteObserver implements SimulationObserver {
       voters,
       refusals,
       term,
-      script: (!wins && this.answered) || this.future.toScript(),
+      ...((!wins && this.answered) || this.record()),
     }
   }
 }

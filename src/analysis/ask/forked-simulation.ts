@@ -79,6 +79,11 @@ export class ForkedSimulation {
     return Math.max(this.world.now, this.fork.at) as Micros
   }
 
+  /** Whether every event at `now` has run. A replay to that time runs them all, so only then may a plan end. */
+  get isInstantOver(): boolean {
+    return this.world.nextAt() > this.now
+  }
+
   /** Adds an intervention to the script, and runs the simulation until the intervention has been applied. */
   intervene(intervention: Intervention): void {
     const isImmediate = this.world.eventCount === this.eventCountAtFork
@@ -135,7 +140,7 @@ export class ForkedSimulation {
     if (at > deadline) return false
     const rival = world.hosts.find((host) => host.id !== candidate && isElectionDue(host, at))
     if (rival === undefined) return world.advance()
-    const remaining = micros(Math.min(world.settings.electionTimeoutMax, MAX_EDITED_TIMEOUT))
+    const remaining = micros(Math.min(maxElectionTimeoutOrRoundTripMicros(world), MAX_EDITED_TIMEOUT))
     this.interveneAt(at, { kind: 'SetTimer', server: rival.id, remaining })
     return true
   }
@@ -173,4 +178,4 @@ export function maxRoundTripMicros(world: WorldState): number {
  * decide how long to wait for an election or a commit.
  */
 export const maxElectionTimeoutOrRoundTripMicros = (world: WorldState): number =>
-  Math.max(world.settings.electionTimeoutMax, maxRoundTripMicros(world))
+  Math.max(world.settings.electionTimeoutMin, world.settings.electionTimeoutMax, maxRoundTripMicros(world))

@@ -1,6 +1,6 @@
 import { logIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { type EntryId, entriesBetween, lastIndex } from '#core/raft/model/log.ts'
+import { type EntryId, entriesBetween, type Log, lastIndex } from '#core/raft/model/log.ts'
 import { indexOfLastNewEntry } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { getStoredLog, type Host } from '#core/simulation/cluster/host.ts'
@@ -11,14 +11,8 @@ import {
   type SimulationForkPoint,
 } from '../ask/forked-simulation.ts'
 import { canSendMessage, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
-import {
-  findLeaderHost,
-  getEntryCommitOutcome,
-  isLeaderHost,
-  logHasEntry,
-  summarizeCluster,
-} from '../queries/world.ts'
-import { listPeersInReach, type Plan, type PlanRefusal, runPhase } from './plan.ts'
+import { findLeaderHost, getEntryCommitOutcome, isLeaderHost, summarizeCluster } from '../queries/world.ts'
+import { finishInstant, listPeersInReach, type Plan, type PlanRefusal, runPhase } from './plan.ts'
 
 /** A write that only some followers are to get. */
 interface PartialWrite {
@@ -60,31 +54,29 @@ function tryWrite(
   const { currentTerm } = leader.server
   const isDeposed = () => !isLeaderHost(leader) || leader.server.currentTerm !== currentTerm
   finishEarlierWrites(future, leader)
-  const findEntry = sendWrite(future, leader, command)
-  const findServerWithout = (entry: EntryId | undefined) =>
-    [server, ...recipients].find(
-      (id) => !entry || !logHasEntry(getStoredLog(world.hostOf(id) as Host), entry),
-    )
+  const findWriteIn = sendWrite(future, leader, command)
+  const findServerWithout = () =>
+    [server, ...recipients].find((id) => !findWriteIn(getStoredLog(world.hostOf(id) as Host)))
+  let entry: EntryId | undefined
   runPhase(future, () => {
     if (isDeposed()) return true
-    const entry = findEntry()
+    entry ??= findWriteIn(leader.server.log)
     if (entry === undefined) return false
-    const isUnwanted = (flight: InFlightMessage) =>
-      isCopyOf(entry, flight) && !recipients.includes(flight.message.to as ServerId)
-    for (const { id } of listMovingMessages(world).filter(isUnwanted))
-      future.interveneNow({ kind: 'Drop', message: id })
-    if (findServerWithout(entry) === undefined) return true
+    for (const flight of listMovingMessages(world))
+      if (isCopyOf(entry, flight) && !recipients.includes(flight.message.to as ServerId))
+        future.interveneNow({ kind: 'Drop', message: flight.id })
+    if (findServerWithout() === undefined) return true
     dropDecisiveReplies(future, leader, entry, dropsEveryReply)
     return false
   })
 
   if (isDeposed()) return { refusal: 'isDeposed', server }
-  const entry = findEntry()
-  const straggler = findServerWithout(entry)
-  if (entry === undefined || straggler !== undefined)
-    return { refusal: 'isNotStored', server: straggler ?? server }
-  if (getEntryCommitOutcome(world, entry) === 'committed') return { refusal: 'commitsAnyway', server }
+  if (entry && getEntryCommitOutcome(world, entry) === 'committed')
+    return { refusal: 'commitsAnyway', server }
+  const straggler = findServerWithout()
+  if (straggler !== undefined) return { refusal: 'isNotStored', server: straggler }
   future.interveneNow({ kind: 'Crash', server })
+  finishInstant(future)
   return { ...future.toScript(), outcome: { kind: 'crash', server, command, recipients } }
 }
 
@@ -101,12 +93,12 @@ function finishEarlierWrites(future: ForkedSimulation, leader: Host): void {
   runPhase(future, () => !isLeaderHost(leader) || peers.every(hasLog))
 }
 
-/** Has the user's client send a write. Returns a function that finds its entry, once the leader has appended it. */
+/** Has the user's client send a write. Returns a function that finds its entry in a log. */
 function sendWrite(
   future: ForkedSimulation,
   leader: Host,
   command: KeyValueCommand,
-): () => EntryId | undefined {
+): (log: Log) => EntryId | undefined {
   const { world } = future
   const serial = world.client(MANUAL_CLIENT_ID).lastSerial + 1
   const first = logIndex(lastIndex(leader.server.log) + 1)
@@ -115,14 +107,11 @@ function sendWrite(
   future.interveneNow({ kind: 'Command', server: leader.id, command, ...once })
   for (const { id, lossReason } of listUserRequests(future))
     if (lossReason === 'Loss') future.interveneNow({ kind: 'Deliver', message: id })
-  let entry: EntryId | undefined
-  return () => {
-    const { log } = leader.server
-    entry ??= entriesBetween(log, first, lastIndex(log)).find(
+  // With a bug, other entries can have the same index and term, so the request identifies it.
+  return (log) =>
+    entriesBetween(log, first, lastIndex(log)).find(
       ({ request }) => request?.client === MANUAL_CLIENT_ID && request.serial === serial,
     )
-    return entry
-  }
 }
 
 const isCopyOf = ({ index, term }: EntryId, { message }: InFlightMessage): boolean =>

@@ -7,7 +7,14 @@ import { type RecordedTrial, runElectionTrial, tryElection } from '../ask/electi
 import type { ForkedSimulation, SimulationForkPoint } from '../ask/forked-simulation.ts'
 import { areConnected, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
 import { isLeaderHost, logHasEntry, summarizeCluster } from '../queries/world.ts'
-import { type DefeatReason, listPeersInReach, type Plan, type PlanRefusal, runPhase } from './plan.ts'
+import {
+  type DefeatReason,
+  finishInstant,
+  listPeersInReach,
+  type Plan,
+  type PlanRefusal,
+  runPhase,
+} from './plan.ts'
 
 /** How often a winner campaigns again, if a server that it has not heard from yet deposes it with a later term. */
 const MAX_COMEBACKS = 2
@@ -33,10 +40,11 @@ export function planElection(fork: SimulationForkPoint, server: ServerId): Plan 
 
   const { future } = first
   const winner = future.world.hostOf(server) as Host
-  const planUntilNow = (): Plan => ({
-    ...future.toScript(),
-    outcome: { kind: 'victory', server, term: winner.server.currentTerm },
-  })
+  const planUntilNow = (): Plan => {
+    const outcome = { kind: 'victory', server, term: winner.server.currentTerm } as const
+    finishInstant(future)
+    return { ...future.toScript(), outcome }
+  }
   const untilVictory = planUntilNow()
   for (let comebacks = 0; ; comebacks++) {
     const untilLatestVictory = planUntilNow()
@@ -53,13 +61,14 @@ function waitForFollowers(future: ForkedSimulation, leader: Host): boolean {
   const followers = listPeersInReach(future.world, leader)
   const matches = ({ server }: Host) =>
     server.currentTerm === currentTerm && server.leaderId === leader.id && logHasEntry(server.log, last)
-  return runPhase(future, () => !isLeaderHost(leader) || followers.every(matches))
+  return runPhase(future, () => !isLeaderHost(leader) || (followers.every(matches) && future.isInstantOver))
 }
 
+/** The refusals that a later term does not end. */
 const LASTING_REFUSALS = ['LogBehind', 'LogShorter', 'HearsLeader'] as const
 
-/** Returns the first reason that is enough by itself to keep the candidate from a quorum. */
-function explainDefeat({ trial, future: { world } }: RecordedTrial): DefeatReason {
+/** Returns the first reason that, with those before it, is enough to keep the candidate from a quorum. */
+function explainDefeat({ trial, objections, future: { world } }: RecordedTrial): DefeatReason {
   const { server } = world.hostOf(trial.server) as Host
   if (trial.noElectionReason === 'waits')
     return { kind: findReasonNotToStartElection(server) === null ? 'lease' : 'notVoter' }
@@ -73,9 +82,11 @@ function explainDefeat({ trial, future: { world } }: RecordedTrial): DefeatReaso
       ),
     )
   if (!hasQuorumWithout([])) return { kind: 'reach' }
+  const refusers: ServerId[] = []
   for (const kind of LASTING_REFUSALS) {
-    const voters = trial.refusals.flatMap(({ voter, why }) => (why.kind === kind ? voter : []))
-    if (!hasQuorumWithout(voters)) return { kind, voters: voters.sort((a, b) => a - b) }
+    const voters = world.ids().filter((id) => objections.get(id) === kind)
+    refusers.push(...voters)
+    if (!hasQuorumWithout(refusers)) return { kind, voters }
   }
   return { kind: 'tooFewVotes' }
 }

@@ -21,7 +21,10 @@ export interface Plan extends ForkedSimulationScript {
 
 /** How a plan ends. */
 export type PlanOutcome =
-  /** The server has become leader of `term`, or has resumed and found that it still is. */
+  /**
+   * The server has become leader of `term`, or has resumed and found that it still is. Its followers in reach match it,
+   * unless that takes too long or it is deposed first, in which case the plan ends as it wins.
+   */
   | { readonly kind: 'victory'; readonly server: ServerId; readonly term: Term }
   | { readonly kind: 'defeat'; readonly server: ServerId; readonly why: DefeatReason }
   /** Each candidate is still campaigning in `term`, and none has been given the votes of a quorum. */
@@ -44,7 +47,10 @@ export type DefeatReason =
   | { readonly kind: 'notVoter' | 'lease' }
   /** It cannot exchange messages with a quorum. */
   | { readonly kind: 'reach' }
-  /** These voters have refused it for that reason, and the other servers in its reach are not a quorum. */
+  /**
+   * These voters have refused it for that reason, and the other servers in its reach are not a quorum. For
+   * `HearsLeader`, those others leave out any that have refused its log.
+   */
   | { readonly kind: 'LogBehind' | 'LogShorter' | 'HearsLeader'; readonly voters: readonly ServerId[] }
   /** No rule stood in its way, but none of its campaigns got enough votes in time. */
   | { readonly kind: 'tooFewVotes' }
@@ -56,7 +62,7 @@ export type PlanRefusal =
   | { readonly refusal: 'noMajority'; readonly leader: ServerId | null }
   /** The logs, the links and the members allow no division of the votes in which every candidate falls short. */
   | { readonly refusal: 'cannotDivideVotes' }
-  /** Such divisions exist, but none that was tried ended in a split vote. */
+  /** Such divisions exist, but their terms are too far apart, or none that was tried ended in a split vote. */
   | { readonly refusal: 'noTieFound' }
   | { readonly refusal: 'noLeader' }
   /** These recipients are not running, are not members, or have no link from the leader. */
@@ -84,6 +90,11 @@ export function runPhase(
   for (let eventCount = 0; !isDone(); eventCount++)
     if (eventCount >= MAX_EVENTS || !future.advanceWithoutTimeouts(deadline)) return false
   return true
+}
+
+/** Runs the remaining events of the present microsecond. A replay to a plan's end runs them too. */
+export function finishInstant(future: ForkedSimulation): void {
+  runPhase(future, () => future.isInstantOver)
 }
 
 /** Lists the peers with which a leader can exchange messages. */

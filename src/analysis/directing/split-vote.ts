@@ -1,9 +1,9 @@
 import { least } from 'd3-array'
-import { type Micros, micros, millis, type ServerId, type Term, term } from '#core/base/ids.ts'
+import { type Micros, micros, millis, NEVER, type ServerId, type Term, term } from '#core/base/ids.ts'
 import { subsets } from '#core/base/subsets.ts'
 import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
 import { isVoter } from '#core/raft/model/configuration.ts'
-import { currentConfiguration } from '#core/raft/model/server.ts'
+import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { type Host, isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
 import {
@@ -14,7 +14,7 @@ import {
 } from '../ask/forked-simulation.ts'
 import { canElectLeader, canSendMessage, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
 import { findLeaderHost, isLogBehind, summarizeCluster } from '../queries/world.ts'
-import { type Plan, type PlanRefusal, runPhase } from './plan.ts'
+import { finishInstant, type Plan, type PlanRefusal, runPhase } from './plan.ts'
 
 /** A way to divide the votes of one term so that nobody wins. */
 interface Division {
@@ -50,9 +50,11 @@ export function planSplitVote(fork: SimulationForkPoint): Plan | PlanRefusal {
   let hasDivision = false
   for (const wait of [0, measureSettling(fork)]) {
     let triesLeft = MAX_TRIES
-    for (const division of listDivisions(start(wait).future.world)) {
-      if (triesLeft-- === 0) break
+    const { world } = start(wait).future
+    for (const division of listDivisions(world)) {
       hasDivision = true
+      if (!canReachTerm(world, division)) continue
+      if (triesLeft-- === 0) break
       const { future, at } = start(wait)
       const plan = tryDivision(future, at, division)
       if (plan !== null) return plan
@@ -82,9 +84,6 @@ function* listDivisions(world: World): Generator<Division> {
     if (candidates.length < 2) continue
     const listeners = running.filter((host) => candidates.some((candidate) => hears(host, candidate)))
     const latestTerm = Math.max(...listeners.map(({ server }) => server.currentTerm))
-    const termsBehind = world.settings.preVote ? 0 : MAX_TERMS_BEHIND
-    if (candidates.some(({ server }) => server.currentTerm < latestTerm - termsBehind)) continue
-
     const votes = new Map(candidates.map(({ id }) => [id, id]))
     const listChoices = (voter: Host) =>
       candidates.filter(
@@ -103,6 +102,12 @@ function* listDivisions(world: World): Generator<Division> {
     const division = { term: term(latestTerm + 1), candidates: ids, votes }
     if (isSplit(world, division)) yield division
   }
+}
+
+/** Whether timeouts can take each candidate to the division's term. With PreVote, a timeout does not raise a term. */
+function canReachTerm(world: World, { term, candidates }: Division): boolean {
+  const termsBehind = world.settings.preVote ? 0 : MAX_TERMS_BEHIND
+  return candidates.every((id) => (world.hostOf(id) as Host).server.currentTerm + termsBehind + 1 >= term)
 }
 
 const countVotes = (votes: Division['votes'], candidate: ServerId): number =>
@@ -141,6 +146,7 @@ function tryDivision(future: ForkedSimulation, at: Micros, division: Division): 
     !listMovingMessages(world).some(isAboutVotes) &&
     !world.hosts.some(({ writing }) => writing.heldMessages.some(isAboutVotes))
   if (hasEnded) runPhase(future, isAnswered, maxRoundTripMicros(world))
+  finishInstant(future)
 
   const votes = new Map(
     world.hosts.flatMap(({ id, server: { currentTerm, votedFor } }) =>
@@ -149,7 +155,8 @@ function tryDivision(future: ForkedSimulation, at: Micros, division: Division): 
         : [],
     ),
   )
-  const isCampaigning = (id: ServerId) => stateOf(id).role === 'candidate' && stateOf(id).currentTerm === term
+  // With a bug, a candidate may have voted for a rival.
+  const isCampaigning = (id: ServerId) => stateOf(id).role === 'candidate' && votes.get(id) === id
   if (!hasEnded || !candidates.every(isCampaigning) || !isSplit(world, { ...division, votes })) return null
   const tallies = candidates.map((candidate) => ({ candidate, votes: countVotes(votes, candidate) }))
   return { ...future.toScript(), outcome: { kind: 'tie', term, tallies } }
@@ -176,11 +183,18 @@ function putOwnCandidateFirst(
   if (rival === undefined) return
   if (own === undefined) {
     const isLost = requests.some(({ id }) => id.from === candidate)
-    if (!isLost || retries.left-- <= 0) return
+    if (!isLost || !canResend(future.world, candidate, voter) || retries.left-- <= 0) return
     future.interveneNow({ kind: 'Retry', server: candidate, peer: voter })
     return putOwnCandidateFirst(future, division, voter, retries)
   }
   const arrivesAt = Math.max(future.now, rival.arrivesAt - HEAD_START)
   if (own.arrivesAt >= rival.arrivesAt && arrivesAt < rival.arrivesAt)
     future.interveneNow({ kind: 'Expedite', message: own.id, by: micros(own.arrivesAt - arrivesAt) })
+}
+
+/** Whether a retry would put another request for the vote on its way at once. */
+function canResend(world: World, candidate: ServerId, voter: ServerId): boolean {
+  const { server, writing } = world.hostOf(candidate) as Host
+  const isAwaitingReply = (findPeer(server, voter)?.retryDue ?? NEVER) !== NEVER
+  return isAwaitingReply && writing.currentWrite === null && !world.settings.neverRetry
 }

@@ -1,0 +1,35 @@
+// @module-tag long/ask
+
+// Directs each action at random moments of random runs, and has an oracle check each plan or refusal.
+
+import { expect, test } from 'vitest'
+import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
+import { directRandomRun, type JudgedAction } from './testing/random-directing.ts'
+
+/** Ninety seeds try every kind of run with every number of servers. */
+const RUNS = byTestSize({ quick: 4, full: 90, long: 3600 })
+
+/** What only faults, bugs or unusual settings can cause. */
+const MISHAPS = ['unmatchedVictory', 'tooFewVotes', 'noTieFound', 'isDeposed', 'isNotStored', 'commitsAnyway']
+
+function listProblems({ source, label, falseStatements, isForecastToWin }: JudgedAction): string[] {
+  const problems = falseStatements.map((statement) => `it is false that ${statement}`)
+  if (isForecastToWin && !['victory', 'unmatchedVictory', 'isLeader'].includes(label))
+    problems.push('Ask says that it would win')
+  if (source === 'plain' && MISHAPS.includes(label)) problems.push('the cluster is healthy')
+  return problems
+}
+
+test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
+  'each action has its outcome, or gives a true reason, in the random run with seed %i',
+  { tags: 'sized' },
+  async (seed) => {
+    const failures = (await directRandomRun(seed)).flatMap((judged) =>
+      listProblems(judged).map(
+        (problem) =>
+          `${JSON.stringify(judged.action)} at ${judged.fork.at} µs gives ${judged.label}, but ${problem}`,
+      ),
+    )
+    expect(failures).toEqual([])
+  },
+)
