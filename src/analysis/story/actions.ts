@@ -4,6 +4,7 @@
 
 import { type FactRecord, findRecord, type RecordedEvent } from '#core/simulation/history/records.ts'
 import type { Fact } from '#core/simulation/model/facts.ts'
+import { makesUpForDrop } from './fact-fields.ts'
 import { findCategory } from './topics.ts'
 
 const isDrop = (fact: Fact) => fact.kind === 'MessageLost' && fact.why === 'Dropped'
@@ -29,6 +30,22 @@ export function isRaceForVote(event: RecordedEvent, ahead: readonly RecordedEven
     .find((fact) => fact?.server === request.to && fact.why.kind === 'AlreadyVoted')
   return refusal?.why.kind === 'AlreadyVoted' && refusal.why.votedFor === request.from
 }
+
+/**
+ * Whether an event sends dropped entries again, only to have them dropped at once, and their sender goes on to crash.
+ * That is how a plan keeps a write from some followers while it waits for the others.
+ */
+export function resendsInVain(event: RecordedEvent, ahead: readonly RecordedEvent[]): boolean {
+  const resend = event.facts.find(({ fact }) => makesUpForDrop(fact))?.fact
+  return (
+    (resend?.kind === 'EntriesSent' || resend?.kind === 'HeartbeatsSent') &&
+    listSimultaneousFacts(event, ahead).some(isDrop) &&
+    ahead.some(({ facts }) => findRecord(facts, 'ServerCrashed')?.fact.server === resend.server)
+  )
+}
+
+/** Whether a fact reports a drop, or a retry that makes up for one. */
+export const isAboutDrop = (fact: Fact): boolean => isDrop(fact) || makesUpForDrop(fact)
 
 /**
  * Whether a leader crashes between appending an entry and sending it. The simulation does both in one event, so a

@@ -17,7 +17,14 @@ import {
   type RunRecords,
 } from '#core/simulation/history/records.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
-import { crashesBeforeSending, isActionOutcome, isDropBeforeFault, isRaceForVote } from './actions.ts'
+import {
+  crashesBeforeSending,
+  isAboutDrop,
+  isActionOutcome,
+  isDropBeforeFault,
+  isRaceForVote,
+  resendsInVain,
+} from './actions.ts'
 import { BackgroundFilter } from './background.ts'
 import {
   type Beat,
@@ -77,6 +84,8 @@ export class Story {
   private readonly eventsAhead: TrackedEvent[] = []
   /** The settings as of the latest event whose stages were found. */
   private settingsAtStage: Settings
+  /** When entries were last sent again only to be dropped, of which neither is told. */
+  private vainResendAt = -1
   private readonly commands = new CommandStages()
   private readonly elections: ElectionStages
   /** Joins the stages into beats, and holds those until they get a level. */
@@ -182,10 +191,13 @@ export class Story {
   private readContents(event: TrackedEvent, roundMicros: number): BeatContent[] {
     const { eventsAhead, options } = this
     if (isDropBeforeFault(event, eventsAhead) || isRaceForVote(event, eventsAhead)) return []
+    if (resendsInVain(event, eventsAhead)) this.vainResendAt = event.at
     const round = event.repairEvent?.repair.round
     if (round !== undefined) round.followed ??= chooseFollower(round, options)
     // A lesson delays messages and sets timers only to arrange its scene, so it does not tell what became of them.
-    const facts = event.facts.filter((record) => options.unit === 'stage' || !isActionOutcome(record))
+    const facts = event.facts
+      .filter((record) => options.unit === 'stage' || !isActionOutcome(record))
+      .filter(({ fact, at }) => at !== this.vainResendAt || !isAboutDrop(fact))
     const category = findCategory(facts)
     // The rejections of a repair that is only summed up would interrupt the story.
     if (category?.topic === 'appendRefused' && isStageOfOtherRepair(event))
