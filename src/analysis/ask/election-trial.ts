@@ -14,7 +14,7 @@ import type { World } from '#core/simulation/world.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import { areConnected, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
 import { carriesEntries } from '../queries/obstacles.ts'
-import { summarizeCluster } from '../queries/world.ts'
+import { isLogBehind, summarizeCluster } from '../queries/world.ts'
 import {
   type ForkedSimulation,
   type ForkedSimulationScript,
@@ -55,8 +55,10 @@ export interface RecordedTrial {
   readonly future: ForkedSimulation
   /** What has happened up to the victory, or else to the last answer. The future may have run on from there. */
   readonly script: ForkedSimulationScript
-  /** The voters whose latest answer in `script`, to any of the campaigns, was a refusal. */
-  readonly objections: ReadonlyMap<ServerId, AmendedRefusalReason['kind']>
+  /** The voters whose latest answer in `script`, to any of the campaigns, was a refusal that a new term would not end. */
+  readonly objections: ElectionTrial['refusals']
+  /** The server's configuration at the end of `script`. */
+  readonly configuration: Configuration
 }
 
 /** The simulated election's time limit, in election timeouts. A candidate may need several terms to win. */
@@ -114,7 +116,7 @@ export function runElectionTrial(
     isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAnsweredDuringTrial))
   const observer = new VoteObserver(future, host, persists)
   world.observer = observer
-  const roundTrips = persists ? 2 * MAX_TIMEOUTS : 2
+  const roundTrips = persists ? MAX_TIMEOUTS : 2
   const deadline =
     future.now + MAX_TIMEOUTS * world.settings.electionTimeoutMax + roundTrips * observer.roundTripMicros
   let timeoutsLeft = persists ? MAX_FURTHER_TIMEOUTS : 0
@@ -128,14 +130,9 @@ export function runElectionTrial(
     else if (!future.advanceWithoutTimeouts(deadline, observer.isWorthWaiting() ? undefined : id)) break
   }
   world.observer = null
-  const { script, objections, ...trial } = observer.result()
-  if (trial.wins || !isConfirmedAsLeader()) return { trial, future, script, objections }
-  return {
-    trial: { ...withoutElection(id, 'leads'), wins: true },
-    future,
-    script: future.toScript(),
-    objections,
-  }
+  const result = { ...observer.result(), future }
+  if (result.trial.wins || !isConfirmedAsLeader()) return result
+  return { ...result, trial: { ...withoutElection(id, 'leads'), wins: true }, script: future.toScript() }
 }
 
 /** Returns the result for a server that starts no election. */
@@ -155,8 +152,9 @@ export const withoutElection = (
 /** Whether a refusal is due to the candidate's log, which a later term does not change. */
 const isAboutLog = ({ kind }: AmendedRefusalReason): boolean => kind === 'LogBehind' || kind === 'LogShorter'
 
-type Recording = Pick<RecordedTrial, 'script' | 'objections'>
-type RecordedResult = ElectionTrial & Recording
+type Refusal = ElectionTrial['refusals'][number]
+type Recording = Omit<RecordedTrial, 'trial' | 'future'>
+type RecordedResult = Omit<RecordedTrial, 'future'>
 
 const countAnswers = ({ voters, refusals }: Pick<ElectionTrial, 'voters' | 'refusals'>): number =>
   voters.length + refusals.length
@@ -174,9 +172,10 @@ class VoteObserver implements SimulationObserver {
   private waitedForDisk = false
   private term: Term | null = null
   private voters: ServerId[] = []
-  private refusals: ElectionTrial['refusals'][number][] = []
-  private readonly objections = new Map<ServerId, AmendedRefusalReason['kind']>()
-  private wins = false
+  private refusals: Refusal[] = []
+  /** By voter, for those whose latest answer to any of the campaigns was one. */
+  private readonly latestRefusals = new Map<ServerId, Refusal>()
+  private hasBecomeLeader = false
   /** Set if the server declined to run at its latest timeout, with the configuration that it had then. */
   private declined: { readonly configuration: Configuration; readonly isForLease: boolean } | null = null
   /** The result of the previous election, in case the current one does not finish in time. */
@@ -208,20 +207,21 @@ class VoteObserver implements SimulationObserver {
         return
       case 'VoteGranted':
       case 'PreVoteGranted':
-        if (fact.candidate === this.id) this.objections.delete(fact.server)
+        if (fact.candidate === this.id) this.latestRefusals.delete(fact.server)
         if (!this.isForCurrentElection(fact) || this.voters.includes(fact.server)) return
         this.voters.push(fact.server)
         return this.noteActivity()
       case 'VoteRefused':
       case 'PreVoteRefused':
-        if (fact.candidate === this.id) this.objections.set(fact.server, fact.why.kind)
+        if (fact.candidate === this.id)
+          this.latestRefusals.set(fact.server, { voter: fact.server, why: fact.why })
         if (!this.isForCurrentElection(fact) || this.refusals.some(({ voter }) => voter === fact.server))
           return
         this.refusals.push({ voter: fact.server, why: fact.why })
         return this.noteActivity()
       case 'BecameLeader':
         if (fact.server !== this.id) return
-        this.wins = true
+        this.hasBecomeLeader = true
         this.term = fact.term
         this.voters = fact.voters.filter((voter) => voter !== this.id)
         return
@@ -230,6 +230,11 @@ class VoteObserver implements SimulationObserver {
         this.declined = { configuration: this.configuration, isForLease: fact.why === 'LeaseMayBeValid' }
         return this.noteActivity()
     }
+  }
+
+  /** A server that has resumed can win and be deposed in one microsecond, so one that persists must still lead. */
+  private get wins(): boolean {
+    return this.hasBecomeLeader && (!this.persists || this.host.server.role === 'leader')
   }
 
   private get configuration(): Configuration {
@@ -273,7 +278,15 @@ class VoteObserver implements SimulationObserver {
   }
 
   private record(): Recording {
-    return { script: this.future.toScript(), objections: new Map(this.objections) }
+    const objections = [...this.latestRefusals.values()].filter((refusal) => this.isLasting(refusal))
+    return { script: this.future.toScript(), objections, configuration: this.configuration }
+  }
+
+  /** Whether a voter would refuse in a new term too. A leader may have repaired the candidate's log since it asked. */
+  private isLasting({ voter, why }: Refusal): boolean {
+    const [own, voters] = [this.host.server.log, (this.world.hostOf(voter) as Host).server.log]
+    if (why.kind === 'LogShorter') return own.length < voters.length
+    return why.kind === 'HearsLeader' || (why.kind === 'LogBehind' && isLogBehind(own, voters))
   }
 
   private isOwnRequest({ kind, from }: Message): boolean {
@@ -287,7 +300,7 @@ class VoteObserver implements SimulationObserver {
   /** Whether the candidate has won, declines to run, or cannot win in any term because of its log or its reach. */
   isDecided(): boolean {
     const { declined } = this
-    if (this.wins) return true
+    if (this.wins) return !this.persists || this.future.isInstantOver
     if (declined?.isForLease && this.persists) return false
     // Entries that are on their way could change who its voters are, or make it one.
     if (declined !== null)
@@ -296,8 +309,8 @@ class VoteObserver implements SimulationObserver {
       )
     // Wait for all the answers, so that the result matches what a student gets by comparing the logs.
     if (this.term === null || this.answered === null) return false
-    const acceptsLog = (id: ServerId) =>
-      !this.refusals.some(({ voter, why }) => voter === id && isAboutLog(why))
+    const refusals = this.refusals.filter((refusal) => !this.persists || this.isLasting(refusal))
+    const acceptsLog = (id: ServerId) => !refusals.some(({ voter, why }) => voter === id && isAboutLog(why))
     if (!this.isQuorum(acceptsLog)) return true
     return !this.isQuorum((id) => acceptsLog(id) && this.isInReach(id)) && !this.awaitsEntries()
   }
@@ -305,8 +318,7 @@ class VoteObserver implements SimulationObserver {
   /** Whether the server should time out now, because it was deposed or its term has gone to others. */
   needsNewTerm(): boolean {
     if (this.answered === null || this.declined !== null || !isHostRunning(this.host)) return false
-    // A new term changes neither a log nor a voter's loyalty to its leader.
-    if (!this.mayGetQuorum(({ kind }) => kind === 'AlreadyVoted' || kind === 'StaleTerm')) return false
+    if (!this.mayGetQuorum(this.refusals.filter((refusal) => this.isLasting(refusal)))) return false
     if (this.host.server.role === 'follower') return true
     return this.refusals.some(({ why }) => why.kind === 'AlreadyVoted') && !this.mayGetQuorum()
   }
@@ -317,11 +329,9 @@ class VoteObserver implements SimulationObserver {
     return this.persists && isCampaigning && (this.answered === null || this.mayGetQuorum())
   }
 
-  /** Whether the servers in reach that have not refused this campaign, or only for a passing reason, are a quorum. */
-  private mayGetQuorum(isPassing: (why: AmendedRefusalReason) => boolean = () => false): boolean {
-    return this.isQuorum(
-      (id) => this.isInReach(id) && this.refusals.every(({ voter, why }) => voter !== id || isPassing(why)),
-    )
+  /** Whether the servers in reach are a quorum without those that have refused. */
+  private mayGetQuorum(refusals = this.refusals): boolean {
+    return this.isQuorum((id) => this.isInReach(id) && refusals.every(({ voter }) => voter !== id))
   }
 
   private isQuorum(agrees: (id: ServerId) => boolean): boolean {
@@ -342,16 +352,11 @@ class VoteObserver implements SimulationObserver {
     const isConclusive =
       wins || refusals.some(({ why }) => isAboutLog(why)) || (this.persists && this.answered !== null)
     const isCutShort =
-      previousResult !== null && countAnswers({ voters, refusals }) < countAnswers(previousResult)
+      previousResult !== null && countAnswers({ voters, refusals }) < countAnswers(previousResult.trial)
     if (isCutShort && !isConclusive) return previousResult
+    const noElectionReason = this.declined === null ? null : 'waits'
     return {
-      server,
-      wins,
-      noElectionReason: this.declined === null ? null : 'waits',
-      waitedForDisk,
-      voters,
-      refusals,
-      term,
+      trial: { server, wins, noElectionReason, waitedForDisk, voters, refusals, term },
       ...((!wins && this.answered) || this.record()),
     }
   }

@@ -152,3 +152,27 @@ test('a recipient has the write itself, although a bug has put another entry at 
     expect.objectContaining({ key: 'x' }),
   )
 })
+
+test('a server whose log is repaired while it is being refused campaigns again', () => {
+  const run = direct({ settings: { clearVoteOnAppend: true } })
+  run.wait(NOW, { kind: 'Crash', server: serverId(3) })
+  run.elect(1)
+  run.write(1)
+  expect(run.elect(3)).toMatchObject({ kind: 'victory', term: 2 })
+})
+
+test('a server that resumes to its old votes and to a later term wins a new term', () => {
+  const run = direct({ servers: 3 })
+  run.wait(millis(40), { kind: 'TimeOut', server: serverId(1) }, { kind: 'Pause', server: serverId(1) })
+  run.elect(2)
+  expect(run.elect(1)).toMatchObject({ kind: 'victory', term: 3 })
+  expect(run.fork.state.hosts[0]?.server.role).toBe('leader')
+})
+
+test('a server that resumes without a majority is not said to have won with its old votes', () => {
+  const run = direct({ servers: 3 })
+  run.wait(millis(40), { kind: 'TimeOut', server: serverId(1) }, { kind: 'Pause', server: serverId(1) })
+  run.elect(2)
+  run.wait(NOW, partitionNetwork([1]))
+  expect(run.elect(1)).toMatchObject({ why: { kind: 'reach' } })
+})

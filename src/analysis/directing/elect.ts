@@ -1,7 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import { findReasonNotToStartElection } from '#core/raft/election/election-timer.ts'
 import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
-import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { type RecordedTrial, runElectionTrial, tryElection } from '../ask/election-trial.ts'
 import type { ForkedSimulation, SimulationForkPoint } from '../ask/forked-simulation.ts'
@@ -34,7 +33,7 @@ export function planElection(fork: SimulationForkPoint, server: ServerId): Plan 
   // The second trial is the one that *Ask* reports, so a server that wins there wins here.
   const persistent = tryElection(createFuture, server, { persists: true })
   const asked = persistent.trial.wins ? null : tryElection(createFuture, server)
-  const first = asked?.trial.wins ? asked : persistent
+  const first = asked !== null && isLastingWin(asked) ? asked : persistent
   if (!first.trial.wins)
     return { ...first.script, outcome: { kind: 'defeat', server, why: explainDefeat(first) } }
 
@@ -54,6 +53,12 @@ export function planElection(fork: SimulationForkPoint, server: ServerId): Plan 
   }
 }
 
+/** Whether a trial's server has won, and still leads at the end of that microsecond. */
+function isLastingWin({ trial, future }: RecordedTrial): boolean {
+  finishInstant(future)
+  return trial.wins && isLeaderHost(future.world.hostOf(trial.server) as Host)
+}
+
 /** Waits until the peers in reach follow a new leader and have its log, or it is deposed. False if neither happens. */
 function waitForFollowers(future: ForkedSimulation, leader: Host): boolean {
   const { log, currentTerm } = leader.server
@@ -68,7 +73,7 @@ function waitForFollowers(future: ForkedSimulation, leader: Host): boolean {
 const LASTING_REFUSALS = ['LogBehind', 'LogShorter', 'HearsLeader'] as const
 
 /** Returns the first reason that, with those before it, is enough to keep the candidate from a quorum. */
-function explainDefeat({ trial, objections, future: { world } }: RecordedTrial): DefeatReason {
+function explainDefeat({ trial, objections, configuration, future: { world } }: RecordedTrial): DefeatReason {
   const { server } = world.hostOf(trial.server) as Host
   if (trial.noElectionReason === 'waits')
     return { kind: findReasonNotToStartElection(server) === null ? 'lease' : 'notVoter' }
@@ -76,7 +81,7 @@ function explainDefeat({ trial, objections, future: { world } }: RecordedTrial):
   const hasQuorumWithout = (refusers: readonly ServerId[]) =>
     isQuorum(
       countVotersTowardQuorum(
-        currentConfiguration(server),
+        configuration,
         world.settings,
         (id) => areConnected(cluster, server.id, id) && !refusers.includes(id),
       ),
@@ -84,7 +89,9 @@ function explainDefeat({ trial, objections, future: { world } }: RecordedTrial):
   if (!hasQuorumWithout([])) return { kind: 'reach' }
   const refusers: ServerId[] = []
   for (const kind of LASTING_REFUSALS) {
-    const voters = world.ids().filter((id) => objections.get(id) === kind)
+    const voters = world
+      .ids()
+      .filter((id) => objections.some(({ voter, why }) => voter === id && why.kind === kind))
     refusers.push(...voters)
     if (!hasQuorumWithout(refusers)) return { kind, voters }
   }

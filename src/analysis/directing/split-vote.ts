@@ -26,6 +26,8 @@ interface Division {
 
 /** How many divisions are tried, at once and again after waiting. */
 const MAX_TRIES = 20
+/** Fewer are tried if they have taken this many events, as they do on a busy network. */
+const MAX_TRIED_EVENTS = 2_500
 /** A candidate that is this many terms behind the others may catch up by timing out repeatedly. */
 const MAX_TERMS_BEHIND = 2
 /** How often one try may send a lost request again. */
@@ -50,14 +52,16 @@ export function planSplitVote(fork: SimulationForkPoint): Plan | PlanRefusal {
   let hasDivision = false
   for (const wait of [0, measureSettling(fork)]) {
     let triesLeft = MAX_TRIES
+    let eventsLeft = MAX_TRIED_EVENTS
     const { world } = start(wait).future
     for (const division of listDivisions(world)) {
       hasDivision = true
       if (!canReachTerm(world, division)) continue
-      if (triesLeft-- === 0) break
+      if (triesLeft-- === 0 || eventsLeft <= 0) break
       const { future, at } = start(wait)
       const plan = tryDivision(future, at, division)
       if (plan !== null) return plan
+      eventsLeft -= future.world.eventCount - fork.state.eventCount
     }
   }
   return { refusal: hasDivision ? 'noTieFound' : 'cannotDivideVotes' }
@@ -136,7 +140,9 @@ function tryDivision(future: ForkedSimulation, at: Micros, division: Division): 
   const hasEnded = runPhase(future, () => {
     if (candidates.some(hasDroppedOut)) return true
     const undecided = [...division.votes.keys()].filter((id) => !hasVoted(id))
-    for (const voter of undecided) putOwnCandidateFirst(future, division, voter, retries)
+    const asked = new Set(listRequests(future, term).map(({ message }) => message.to))
+    for (const voter of undecided)
+      if (asked.has(voter)) putOwnCandidateFirst(future, division, voter, retries)
     return undecided.length === 0
   })
   // The candidates' tallies show the split only once the answers have arrived.
@@ -162,6 +168,9 @@ function tryDivision(future: ForkedSimulation, at: Micros, division: Division): 
   return { ...future.toScript(), outcome: { kind: 'tie', term, tallies } }
 }
 
+const listRequests = ({ world }: ForkedSimulation, term: Term) =>
+  listMovingMessages(world).filter(({ message }) => message.kind === 'RequestVote' && message.term === term)
+
 /** If a rival's request would reach a voter first, speeds up that of its own candidate, and first resends it if it is lost. */
 function putOwnCandidateFirst(
   future: ForkedSimulation,
@@ -171,9 +180,7 @@ function putOwnCandidateFirst(
 ): void {
   const { term, votes } = division
   const candidate = votes.get(voter) as ServerId
-  const requests = listMovingMessages(future.world).filter(
-    ({ message }) => message.kind === 'RequestVote' && message.to === voter && message.term === term,
-  )
+  const requests = listRequests(future, term).filter(({ message }) => message.to === voter)
   const findFirst = (isOwn: boolean) =>
     least(
       requests.filter(({ id, lossReason }) => lossReason === null && (id.from === candidate) === isOwn),

@@ -132,7 +132,10 @@ function checkOutcome(replay: Replay, action: Action, outcome: PlanOutcome): Che
   return {
     'it is about the chosen server': action.kind === 'elect' && action.server === host.id,
     ...(outcome.kind === 'defeat'
-      ? { 'it has not become leader': !hasWon, ...checkDefeat(replay, host, outcome.why) }
+      ? {
+          'it has not become leader': !(hasWon && isLeading(host)),
+          ...checkDefeat(replay, host, outcome.why),
+        }
       : {
           'it leads that term': isLeading(host) && host.server.currentTerm === outcome.term,
           'it has won or resumed': hasWon || hostOf(replay.before, host.id).paused,
@@ -152,6 +155,10 @@ function checkDefeat(replay: Replay, candidate: Host, why: DefeatReason): Checks
   const hasQuorumWithout = (isAgainst: (voter: ServerId) => boolean) =>
     isQuorum(after, candidate, (voter) => areLinked(after, id, voter) && !isAgainst(voter))
   const refusesLog = (voter: ServerId) => hasRefused(voter, 'LogBehind', 'LogShorter')
+  const isAhead = (voter: ServerId, rule: 'LogBehind' | 'LogShorter') => {
+    const { log } = hostOf(after, voter).server
+    return rule === 'LogShorter' ? log.length > server.log.length : isNewer(log, server.log)
+  }
   switch (why.kind) {
     case 'notVoter':
       return {
@@ -169,8 +176,10 @@ function checkDefeat(replay: Replay, candidate: Host, why: DefeatReason): Checks
         )
       const isAgainst = (voter: ServerId) => {
         const answer = lastAnswer(voter)
+        const reason = answer !== undefined && 'why' in answer ? answer.why.kind : null
         return (
-          answer !== undefined && 'why' in answer && !['AlreadyVoted', 'StaleTerm'].includes(answer.why.kind)
+          reason === 'HearsLeader' ||
+          ((reason === 'LogBehind' || reason === 'LogShorter') && isAhead(voter, reason))
         )
       }
       return {
@@ -180,14 +189,10 @@ function checkDefeat(replay: Replay, candidate: Host, why: DefeatReason): Checks
     }
     default: {
       const { kind, voters } = why
-      const isAhead = (voter: ServerId) => {
-        const { log } = hostOf(after, voter).server
-        return kind === 'LogShorter' ? log.length > server.log.length : isNewer(log, server.log)
-      }
       return {
         'these voters have refused for that reason':
           voters.length > 0 && voters.every((voter) => hasRefused(voter, kind)),
-        'their logs are ahead': kind === 'HearsLeader' || voters.every(isAhead),
+        'their logs are ahead': kind === 'HearsLeader' || voters.every((voter) => isAhead(voter, kind)),
         'the others are no quorum': !hasQuorumWithout(
           (voter) => voters.includes(voter) || (kind === 'HearsLeader' && refusesLog(voter)),
         ),
