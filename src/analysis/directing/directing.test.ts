@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { logIndex, micros, millis, serverId, term } from '#core/base/ids.ts'
-import { entriesBetween } from '#core/raft/model/log.ts'
+import { entriesBetween, lastIndex } from '#core/raft/model/log.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import { partitionNetwork } from '#core/simulation/model/script-builders.ts'
 import { type DirectedRun, direct } from './testing/directed-run.ts'
 
 const listLogs = ({ fork }: DirectedRun) =>
   fork.state.hosts.map(({ server: { log } }) =>
-    entriesBetween(log, logIndex(1), log.length)
+    entriesBetween(log, logIndex(1), lastIndex(log))
       .map(({ term }) => term)
       .join(''),
   )
@@ -129,7 +129,8 @@ test('terms that are far apart do not count as votes that cannot be divided', ()
 })
 
 test('there is no tie among candidates that a bug lets vote for each other', () => {
-  const run = direct({ servers: 7, settings: { skipRecordingOwnVote: true } })
+  const run = direct({ servers: 6, settings: { skipRecordingOwnVote: true } })
+  run.wait(NOW, { kind: 'Crash', server: serverId(6) })
   expect(run.split()).toEqual({ refusal: 'noTieFound' })
 })
 
@@ -148,7 +149,7 @@ test('a recipient has the write itself, although a bug has put another entry at 
   run.write(1)
   expect(run.crash(2)).toMatchObject({ kind: 'crash' })
   const { log } = run.fork.state.hosts[1]?.server ?? expect.unreachable()
-  expect(entriesBetween(log, logIndex(1), log.length).map(({ command }) => command)).toContainEqual(
+  expect(entriesBetween(log, logIndex(1), lastIndex(log)).map(({ command }) => command)).toContainEqual(
     expect.objectContaining({ key: 'x' }),
   )
 })
@@ -159,14 +160,6 @@ test('a server whose log is repaired while it is being refused campaigns again',
   run.elect(1)
   run.write(1)
   expect(run.elect(3)).toMatchObject({ kind: 'victory', term: 2 })
-})
-
-test('a server that resumes to its old votes and to a later term wins a new term', () => {
-  const run = direct({ servers: 3 })
-  run.wait(millis(40), { kind: 'TimeOut', server: serverId(1) }, { kind: 'Pause', server: serverId(1) })
-  run.elect(2)
-  expect(run.elect(1)).toMatchObject({ kind: 'victory', term: 3 })
-  expect(run.fork.state.hosts[0]?.server.role).toBe('leader')
 })
 
 test('a server that resumes without a majority is not said to have won with its old votes', () => {

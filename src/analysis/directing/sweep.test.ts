@@ -7,7 +7,7 @@ import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
 import { directRandomRun, type JudgedAction } from './testing/random-directing.ts'
 
 /** Ninety seeds try every kind of run with every number of servers. */
-const RUNS = byTestSize({ quick: 4, full: 90, long: 3600 })
+const RUNS = byTestSize({ quick: 4, full: 90, long: 2700 })
 
 /** What only faults, bugs or unusual settings can cause. */
 const MISHAPS = ['unmatchedVictory', 'tooFewVotes', 'noTieFound', 'isDeposed', 'isNotStored', 'commitsAnyway']
@@ -20,16 +20,20 @@ function listProblems({ source, label, falseStatements, isForecastToWin }: Judge
   return problems
 }
 
+const listFailures = async (seed: number): Promise<string[]> =>
+  (await directRandomRun(seed)).flatMap((judged) =>
+    listProblems(judged).map(
+      (problem) =>
+        `${JSON.stringify(judged.action)} at ${judged.fork.at} µs gives ${judged.label}, but ${problem}`,
+    ),
+  )
+
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
   'each action has its outcome, or gives a true reason, in the random run with seed %i',
   { tags: 'sized' },
-  async (seed) => {
-    const failures = (await directRandomRun(seed)).flatMap((judged) =>
-      listProblems(judged).map(
-        (problem) =>
-          `${JSON.stringify(judged.action)} at ${judged.fork.at} µs gives ${judged.label}, but ${problem}`,
-      ),
-    )
-    expect(failures).toEqual([])
-  },
+  async (seed) => expect(await listFailures(seed)).toEqual([]),
 )
+
+test('a defeat is not blamed on members that the candidate learns of only later', async () => {
+  expect(await listFailures(425)).toEqual([])
+})

@@ -243,7 +243,7 @@ function checkCrash(replay: Replay, action: Action, outcome: PlanOutcome & { kin
     'it is the chosen write':
       action.kind === 'crash' &&
       action.command === command &&
-      isDeepStrictEqual(new Set(action.recipients).difference(new Set([server])), new Set(recipients)),
+      isDeepStrictEqual(new Set(action.recipients.filter((id) => id !== server)), new Set(recipients)),
     'the leader has crashed':
       crashed?.id === server && crashed.role === 'leader' && !hostOf(after, server).up,
     'the entry is not committed': entry !== undefined && entry.index > (crashed?.commitIndex ?? 0),
