@@ -116,7 +116,7 @@ export function runElectionTrial(
     isQuorum(countVotersTowardQuorum(currentConfiguration(server), world.settings, hasAnsweredDuringTrial))
   const observer = new VoteObserver(future, host, persists)
   world.observer = observer
-  const roundTrips = persists ? MAX_TIMEOUTS : 2
+  const roundTrips = persists ? 2 * MAX_TIMEOUTS : 2
   const deadline =
     future.now + MAX_TIMEOUTS * world.settings.electionTimeoutMax + roundTrips * observer.roundTripMicros
   let timeoutsLeft = persists ? MAX_FURTHER_TIMEOUTS : 0

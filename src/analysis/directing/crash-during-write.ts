@@ -101,16 +101,18 @@ function sendWrite(
 ): (log: Log) => EntryId | undefined {
   const { world } = future
   const serial = world.client(MANUAL_CLIENT_ID).lastSerial + 1
+  const { currentTerm } = leader.server
   const first = logIndex(lastIndex(leader.server.log) + 1)
   // Without a session, a retry could apply the write twice (§8).
   const once = world.settings.sessions ? {} : ({ once: true } as const)
   future.interveneNow({ kind: 'Command', server: leader.id, command, ...once })
   for (const { id, lossReason } of listUserRequests(future))
     if (lossReason === 'Loss') future.interveneNow({ kind: 'Deliver', message: id })
-  // With a bug, other entries can have the same index and term, so the request identifies it.
+  // With a bug, another entry can have its index and term. After a retry, another leader's can have its request.
   return (log) =>
     entriesBetween(log, first, lastIndex(log)).find(
-      ({ request }) => request?.client === MANUAL_CLIENT_ID && request.serial === serial,
+      ({ term, request }) =>
+        term === currentTerm && request?.client === MANUAL_CLIENT_ID && request.serial === serial,
     )
 }
 

@@ -33,7 +33,10 @@ export type PlanOutcome =
       readonly term: Term
       readonly tallies: readonly { readonly candidate: ServerId; readonly votes: number }[]
     }
-  /** The leader has crashed. It has not committed `command`, and `recipients` are the other servers that store it. */
+  /**
+   * The leader has crashed. It has not committed its entry for `command`, and `recipients` are the other servers that
+   * store that entry. With sessions, the client retries, so another leader may append the command too.
+   */
   | {
       readonly kind: 'crash'
       readonly server: ServerId

@@ -229,6 +229,7 @@ function checkCrash(replay: Replay, action: Action, outcome: PlanOutcome & { kin
   const listEntries = ({ buffer, length, lastCompactedIndex }: Log) =>
     buffer.filter((entry) => entry.index > lastCompactedIndex && entry.index <= length)
   const isWrite = (entry: Log['buffer'][number]) =>
+    entry.term === crashed?.currentTerm &&
     entry.request?.client === MANUAL_CLIENT_ID &&
     entry.request.serial > (before.clients[0]?.lastSerial ?? 0) &&
     isDeepStrictEqual(entry.command, command)
