@@ -23,7 +23,7 @@ import type { SimulationEventTrigger } from '#core/simulation/cluster/event-cont
 import { hashWorldState } from '#core/simulation/cluster/state-hash.ts'
 import type { ExecutedEvent } from '#core/simulation/history/notable-events.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
-import { isEditKind } from '#core/simulation/model/script.ts'
+import { isEditKind } from '#core/simulation/model/intervention-schemas.ts'
 import { World } from '#core/simulation/world.ts'
 import { TraceWriter } from '#tools/trace/model/writing/trace-writer.ts'
 import { formatBugList, parseBugName } from './break-option.ts'

@@ -5,7 +5,7 @@
 
 import { isServer, type Micros, type ServerId, serverId } from '#core/base/ids.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
-import { renameServers } from '#core/simulation/interventions/intervention-traits.ts'
+import { renameServers } from '#core/simulation/interventions/rename-servers.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { type Counterexample, reproduceViolation } from './counterexample.ts'

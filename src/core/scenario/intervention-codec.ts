@@ -31,10 +31,9 @@ import {
 } from '../simulation/model/edit.ts'
 import {
   INTERVENTION_SCHEMAS,
-  type Intervention,
   type InterventionFieldTypes,
-  type MessageId,
-} from '../simulation/model/script.ts'
+} from '../simulation/model/intervention-schemas.ts'
+import type { Intervention, MessageId } from '../simulation/model/script.ts'
 import {
   BASIC_CLUSTER_SETTINGS,
   NETWORK_LINK_SETTING_KEYS,

@@ -6,9 +6,9 @@ import type { ServerId } from '#core/base/ids.ts'
 import { interventionCodec } from '#core/scenario/intervention-codec.ts'
 import {
   INTERVENTION_SCHEMAS,
-  type Intervention,
   type InterventionFieldTypes,
-} from '#core/simulation/model/script.ts'
+} from '#core/simulation/model/intervention-schemas.ts'
+import type { Intervention } from '#core/simulation/model/script.ts'
 import type { ClientPlace } from '#core/simulation/model/topology.ts'
 import { MarkdownError } from './error.ts'
 import {

@@ -6,13 +6,13 @@ import type { SimulationObserver } from '../../simulation/cluster/event-context.
 import type { Host } from '../../simulation/cluster/host.ts'
 import type { InFlightMessage } from '../../simulation/cluster/network.ts'
 import { hasUnsafeEdit } from '../../simulation/interventions/intervention-traits.ts'
+import { isEditKind } from '../../simulation/model/intervention-schemas.ts'
 import type {
   InitialServerState,
   Intervention,
   ScriptItem,
   SimulationConfig,
 } from '../../simulation/model/script.ts'
-import { isEditKind } from '../../simulation/model/script.ts'
 import type { NetworkLinkSettings, Settings } from '../../simulation/model/settings.ts'
 import { buildIntervention, createSiteFieldFactories } from '../../simulation/testing/observed-run.ts'
 import { buildRandomEdit } from '../../simulation/testing/random-edit.ts'

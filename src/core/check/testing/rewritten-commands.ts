@@ -4,12 +4,8 @@
 import * as fc from 'fast-check'
 import { entriesBetween, firstIndex, type LogEntry, lastIndex } from '../../raft/model/log.ts'
 import type { EditedEntry } from '../../simulation/model/edit.ts'
-import {
-  type Edit,
-  isEditKind,
-  type ScriptItem,
-  type SimulationConfig,
-} from '../../simulation/model/script.ts'
+import { isEditKind } from '../../simulation/model/intervention-schemas.ts'
+import type { Edit, ScriptItem, SimulationConfig } from '../../simulation/model/script.ts'
 import { World } from '../../simulation/world.ts'
 import { editFuzzPlans } from './fuzz-plans.ts'
 import { type FuzzPlan, runFuzzPlan } from './fuzz-run.ts'

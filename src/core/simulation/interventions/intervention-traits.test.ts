@@ -3,7 +3,8 @@ import { serverId } from '../../base/ids.ts'
 import type { Intervention } from '../model/script.ts'
 import type { Settings } from '../model/settings.ts'
 import { createTestSimulationConfig, scriptItemAt } from '../testing/observed-run.ts'
-import { hasBrokenRaftAssumptions, renameServers } from './intervention-traits.ts'
+import { hasBrokenRaftAssumptions } from './intervention-traits.ts'
+import { renameServers } from './rename-servers.ts'
 
 const isBroken = (
   settings: Partial<Settings>,

@@ -4,15 +4,11 @@ import type { SimulationEventTrigger, SimulationObserver } from '../cluster/even
 import type { InFlightMessage } from '../cluster/network.ts'
 import type { Fact, MessageLossReason } from '../model/facts.ts'
 import {
-  type Edit,
   INTERVENTION_SCHEMAS,
-  type InitialServerState,
-  type Intervention,
   type InterventionFieldTypes,
   isEditKind,
-  type ScriptItem,
-  type SimulationConfig,
-} from '../model/script.ts'
+} from '../model/intervention-schemas.ts'
+import type { Edit, InitialServerState, Intervention, ScriptItem, SimulationConfig } from '../model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '../model/settings.ts'
 import { World } from '../world.ts'
 

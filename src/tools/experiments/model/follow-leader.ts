@@ -8,11 +8,8 @@ import { findLeaderHost } from '#analysis/queries/world.ts'
 import type { Micros, ServerId } from '#core/base/ids.ts'
 import { DEFAULT_RUN_LIMITS, type RunLimits } from '#core/simulation/cluster/world-state.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
-import {
-  INTERVENTION_TRAITS,
-  isFault,
-  renameServers,
-} from '#core/simulation/interventions/intervention-traits.ts'
+import { INTERVENTION_TRAITS, isFault } from '#core/simulation/interventions/intervention-traits.ts'
+import { renameServers } from '#core/simulation/interventions/rename-servers.ts'
 import type { Intervention, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { World } from '#core/simulation/world.ts'
 

@@ -14,7 +14,7 @@ import { copyServer, currentConfiguration, type Server } from '#core/raft/model/
 import { ELECTION_BUG_TEXT } from '#core/scenario/bugs/elections.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import { isEditKind } from '#core/simulation/model/script.ts'
+import { isEditKind } from '#core/simulation/model/intervention-schemas.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import {
