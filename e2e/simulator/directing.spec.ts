@@ -1,7 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import {
-  actionBar,
   chooseAction,
   chooseClusterOption,
   click,
@@ -10,6 +9,7 @@ import {
   openApp,
   openPaused,
   press,
+  readTimeMs,
   runCommand,
   serverButton,
   speedUp,
@@ -89,11 +89,10 @@ test('the keyboard and the search lead to a defeat, whose caption offers both wa
   await press(page, 'Escape')
   await runCommand(page, 'Crash during a write')
   await press(page, '1', '2', '4', '4')
-  await expect(page.locator('[aria-live]', { hasText: 'The entry will reach S1 and S2.' })).toBeAttached()
+  await expect(page.locator('[aria-live]', { hasText: 'The entry will reach S1 and S2,' })).toBeAttached()
   await expect(page.locator('.server-tag')).toHaveCount(2)
   await expectNoAxeViolations(page, 'picking recipients')
-  await click(button(page, 'Send and crash'))
-  await press(page, '5', 'e')
+  await press(page, 'Enter', '5', 'e')
   await runClockUntilVisible(
     page,
     page.locator('[aria-live]', { hasText: /S5 loses.*S1 and S2.*timers decide/ }),
@@ -115,8 +114,8 @@ test('the speaker window splits the vote on a slide, and a goal offers no direct
     await expect(sentence(window, 'S2 and S3 split the vote')).toBeVisible()
   await expect(button(page, 'Play')).toBeAttached()
   expect(await findTextSmallerThan(page, 20)).toEqual([])
+  await click(button(speaker, 'Elect a server.'))
   await click(serverButton(speaker, 3))
-  await click(button(speaker, 'Elect S3'))
   await expect(serverButton(page, 3, 'leader')).toBeVisible()
   await speaker.close()
 
@@ -132,17 +131,20 @@ test('What if… and the lesson editor rest at an outcome', async ({ page }) => 
   await openPaused(page, FRESH_SCENARIO, 300)
   await speedUp(page)
   await chooseClusterOption(page, 'What if…')
-  await chooseAction(page, 'Crash the leader and split the vote')
+  await chooseAction(page, 'Crash during a write…')
+  // Either picture takes the pick.
+  await click(page.getByRole('region', { name: 'Cluster, original' }).getByRole('button', { name: /^S2,/ }))
+  await click(button(page, 'Send and crash'))
   await runClockUntilVisible(page, button(page, 'Play'))
-  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText('2 to 2, so nobody')
+  await expect(page.getByRole('region', { name: 'What if', exact: true })).toContainText('has reached S2.')
   await click(button(page, 'Keep this: What if'))
 
   await saveLesson(page, LESSON.split('## Your turn')[0] as string)
   await click(page.getByRole('button', { name: /S1 leads/ }))
-  await chooseAction(page, 'Crash during a write…')
-  await click(serverButton(page, 2))
-  await click(actionBar(page).getByRole('button', { name: 'Send and crash' }))
-  await runClockUntilVisible(page, button(page, 'Elect a server.'))
+  await chooseAction(page, 'Crash the leader and split the vote')
+  await runClockUntilVisible(page, button(page, 'Play'))
+  const restMs = await readTimeMs(page)
   await click(button(page, 'Add this moment'))
-  await expect(page.getByRole('textbox').filter({ hasText: 'The entry has reached S2.' })).toBeVisible()
+  await expect(page.getByRole('textbox').filter({ hasText: 'The votes stand at 1 to 1' })).toBeVisible()
+  expect(await readTimeMs(page)).toBe(restMs)
 })

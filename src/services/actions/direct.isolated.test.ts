@@ -8,7 +8,7 @@ import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { readCaption } from '#narrator/testing/story/viewer.ts'
 import { setToast, uiStore } from '../ui-state/ui-store.ts'
 import './direct.ts'
-import { addIntervention, renameScenario, undoEdit } from './edit.ts'
+import { addIntervention, redoEdit, renameScenario, undoEdit } from './edit.ts'
 import { findPlanRest } from './plan-state.ts'
 import { pausePlayback, resumePlayback, seekToTime } from './playback.ts'
 import { requestQuickAction } from './quick-actions.ts'
@@ -129,6 +129,45 @@ test('a server that cannot win rests at its defeat, and one Undo takes back the 
   expect(user.readState().scenario).toBe(scenario)
 })
 
+test('Undo during an election returns to the rest before it, and Redo to the plan', async () => {
+  const user = await open()
+  await user.click(elect(1), crash(2, 3))
+  await user.finish()
+  const { now } = user.run.player
+  await user.click(elect(4))
+  await user.watch(1000)
+  undoEdit(user.run)
+  await user.watch(10_000)
+  expect([user.run.player.now, findPlanRest(user.run)?.detail]).toEqual([
+    now,
+    'The entry has reached S2 and S3.',
+  ])
+  redoEdit(user.run)
+  resumePlayback(user.run)
+  await user.watch(40_000)
+  expect([user.readState().playing, findPlanRest(user.run)?.headline]).toEqual([
+    false,
+    'S4 loses the election.',
+  ])
+})
+
+test('a command that waits for a successor goes to the server that is elected after the click', async () => {
+  const user = await open()
+  await user.click(elect(1), crash(), 'send', elect(5))
+  await user.finish()
+  expect(user.readState().scenario.script.at(-1)?.act).toMatchObject({ kind: 'Command', server: 5 })
+  expect(user.readState().frame?.servers[4]?.currentTerm).toBe(2)
+})
+
+test('a write that counted on a server that has lost does not end the rest', async () => {
+  const user = await open()
+  await user.click(elect(1), crash(2, 3), elect(4), crash())
+  await user.finish()
+  await user.watch(5000)
+  expect(readToast()).toBe('There is no leader to take a write.')
+  expect(findPlanRest(user.run)?.headline).toBe('S4 loses the election.')
+})
+
 test('one-click actions wait for the end of a plan, and then for a leader', async () => {
   const user = await open()
   await user.click(elect(1), crash(), { kind: 'restart', server: serverId(1) }, 'send')
@@ -154,12 +193,14 @@ test.for([false, true])('another edit ends a plan and says so (later ones are ke
   user.run.keepsLaterInterventions = keeps
   await user.click(elect(1))
   await user.finish()
-  await user.click(crash(2))
+  await user.click(crash(2), elect(2))
   expect(user.readScript()).toContain('Crash')
   addIntervention(user.run, { kind: 'Isolate', server: serverId(3) })
   await user.watch(20_000)
   expect(user.readScript()).not.toContain('Crash')
-  expect(readToast()).toBe('Your change ended the planned action here.')
+  expect(readToast()).toBe(
+    'Your change ended the previous action before it had finished. Actions that were still waiting have been canceled.',
+  )
   expect(user.readState().playing).toBe(true)
 })
 

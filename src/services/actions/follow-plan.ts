@@ -1,20 +1,42 @@
 import { micros } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import type { Scenario } from '#core/scenario/scenario.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
-import type { Run } from '#engine/client/run/run.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { showUndoToast } from './edit.ts'
 import { getPlanStore, type PlayingPlan } from './plan-state.ts'
 import { pausePlayback } from './playback.ts'
-import { getWaitingActionsStore, letTimeRun } from './waiting-actions.ts'
+import { cancelWaitingActions, getWaitingActionsStore, letTimeRun } from './waiting-actions.ts'
 
-/** How long a rest lasts at Auto speed if another action is waiting. Its caption has been on screen during a hold. */
-const SHORT_REST_MS = 2400
+/** How long a rest lasts at Auto speed if another action is waiting. It is for reading the caption. */
+const SHORT_REST_MS = 3000
 
 /**
  * Plays a plan that has just been added to the script, and rests at its end if it has a rest.
  * @param isQuiet Whether to say nothing if an edit ends the plan, because another window does.
  */
 export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}): void {
+  getPlansByScript(run).set(run.state.getState().scenario.script, { plan, isQuiet })
+  watchPlan(run, plan, isQuiet)
+  letTimeRun(run)
+}
+
+/** Returns the plan with which each of a run's scripts ends, and brings it back when Undo or Redo leads into it. */
+const getPlansByScript = memoizePerRun((run) => {
+  const plans = new WeakMap<Scenario['script'], { readonly plan: PlayingPlan; readonly isQuiet: boolean }>()
+  run.state.subscribe(({ operations, scenario, positionAfterEdit: { at } }, before) => {
+    if (operations === before.operations || typeof operations.at(-1) !== 'string') return
+    const { plan, isQuiet = false } = plans.get(scenario.script) ?? {}
+    if (plan === undefined || at < plan.from || at > plan.until + 1) return
+    if (at > plan.until && plan.rest !== null) pausePlayback(run)
+    // The plan that has been undone ends first.
+    queueMicrotask(() => run.state.getState().scenario === scenario && watchPlan(run, plan, isQuiet))
+  })
+  return plans
+})
+
+/** Makes a plan the run's current one, until the script changes or playback goes past its end. */
+function watchPlan(run: Run, plan: PlayingPlan, isQuiet: boolean): void {
   const store = getPlanStore(run)
   const end = beforeEventsAt(micros(plan.until + 1))
   /** Whether playback has yet to reach the end, and is limited to it. A rewind sets the limit again. */
@@ -42,9 +64,9 @@ export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}
     setTimeout(() => store.setState({ isBusy: false }), SHORT_REST_MS / run.state.getState().autoRate)
   }
 
+  finish()
   store.setState({ plan })
-  letTimeRun(run)
-  setLimit()
+  if (run.state.getState().positionAfterEdit.at < end.at) setLimit()
   const stops = [
     run.player.onTick(checkPosition),
     run.state.subscribe((state, before) => {
@@ -56,8 +78,7 @@ export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}
       if (typeof state.operations.at(-1) !== 'object' || !wasPlaying) return
       if (isOutcomeShown && plan.rest !== null) pausePlayback(run)
       // A toast that was shown now would be dismissed by the very edit that it is about.
-      if (!isOutcomeShown && !isQuiet)
-        queueMicrotask(() => showUndoToast(run, t('Your change ended the planned action here.')))
+      if (!isOutcomeShown && !isQuiet) queueMicrotask(() => reportInterruption(run))
     }),
     store.subscribe((state) => {
       if (state.plan === plan) return
@@ -65,4 +86,10 @@ export function followPlan(run: Run, plan: PlayingPlan, { isQuiet = false } = {}
       if (hasLimit) run.player.setLimit(null)
     }),
   ]
+}
+
+/** The actions that wait were chosen for an outcome that may now not come. */
+function reportInterruption(run: Run): void {
+  showUndoToast(run, t('Your change ended the previous action before it had finished.'))
+  cancelWaitingActions(run)
 }

@@ -108,11 +108,7 @@ function getTraits(action: QuickAction): QuickActionTraits {
   if (typeof action === 'string') return QUICK_ACTIONS[action]
   if (isDirected(action))
     return {
-      // A write under way would make the outcome depend on how fast the user clicks, unless they have paused in it.
-      mustWait: (frame, earlier, isRequestedWhilePaused) =>
-        earlier.length > 0 ||
-        (!isRequestedWhilePaused && isWriteUnderWay(frame)) ||
-        (action.kind === 'crashDuringWrite' && isAwaitingLeader(frame)),
+      mustWait: (...situation) => mustDirectedActionWait(action, ...situation),
       perform: (run) => startPlanning(run, action),
     }
   const { kind, server } = action
@@ -123,6 +119,20 @@ function getTraits(action: QuickAction): QuickActionTraits {
       else if (servers[server - 1]?.state === 'down') addIntervention(run, { kind: 'Restart', server })
     },
   }
+}
+
+function mustDirectedActionWait(
+  { kind }: DirectedAction,
+  ...[frame, earlier, isRequestedWhilePaused, run]: Parameters<QuickActionTraits['mustWait']>
+): boolean {
+  const isAtRest = findPlanRest(run) !== null
+  // Commands that wait for a successor get the one that the user names. A run's first leader is left to the timers.
+  const suppliesLeader = kind === 'elect' && isAwaitingWorkingLeader(frame) && (isAtRest || hasHadLeader(run))
+  if (earlier.some((action) => !suppliesLeader || !(sendsNewCommand(action) || action === 'retry')))
+    return true
+  if (kind === 'crashDuringWrite' && !isAtRest && isAwaitingLeader(frame)) return true
+  // A write under way would make the outcome depend on how fast the user clicks, unless they have paused in it.
+  return !isRequestedWhilePaused && isWriteUnderWay(frame)
 }
 
 /** Time stands still while the planner loads and runs. */

@@ -30,15 +30,16 @@ export const DIRECTED_KINDS = ['elect', 'splitVote', 'crashDuringWrite']
 export const isDirected = (action: QuickAction): action is DirectedAction =>
   DIRECTED_KINDS.includes(getActionKind(action))
 
-/** Counts the waiting actions that name an outcome. */
-export const countDirectedActions = ({ actions }: WaitingActions): number => actions.filter(isDirected).length
+/** Counts the waiting actions that no button shows: the directed ones, and those ahead of them. */
+export const countHiddenActions = ({ actions }: WaitingActions): number =>
+  actions.findLastIndex(isDirected) + 1
 
 /** Whether an action sends a command that has not been sent before, to whichever server leads. */
 export const sendsNewCommand = (action: unknown): boolean => action === 'send' || action === 'sendToMajority'
 
 /** Lists the waiting actions that a click could repeat by mistake. After a directed action, the cluster will be another. */
-export const listRepeatableActions = ({ actions }: WaitingActions): readonly QuickAction[] =>
-  actions.slice(actions.findLastIndex(isDirected) + 1)
+export const listRepeatableActions = (queue: WaitingActions): readonly QuickAction[] =>
+  queue.actions.slice(countHiddenActions(queue))
 
 /**
  * Drops the actions that are waiting, and returns whether there were any.

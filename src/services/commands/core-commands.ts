@@ -33,6 +33,8 @@ import { getLessonStore, goToAdjacentStep } from '../lesson-player/lesson-state.
 import { getOpenGoal, revealAnswerOrAdvance } from '../lesson-player/questions.ts'
 import { canDropSelectedMessage, dropSelectedMessage, selectNextMessage } from '../selection/message-keys.ts'
 import {
+  applyDraftPartition,
+  applyDraftWrite,
   applyRingToolToServer,
   getSelectedServerId,
   openClientCommandInput,
@@ -233,14 +235,13 @@ export const BUILT_IN_UI_COMMANDS: readonly UiCommand[] = [
       enabled: canEditRun,
       run: restartAllServers,
     },
-    // A button toggles the command input. The Enter key only opens it.
+    // A button toggles the command input. The Enter key only opens it, or confirms what a tool has picked.
     {
       id: 'tool.command',
       label: t('Type a client command'),
       keys: ['Enter'],
       enabled: canEditRun,
-      run: (run, shortcut) =>
-        shortcut === undefined ? toggleRingTool(run, 'command') : openClientCommandInput(run),
+      run: (run, shortcut) => (shortcut === undefined ? toggleRingTool(run, 'command') : handleEnter(run)),
     },
   ]),
   ...inGroup('page', [
@@ -383,6 +384,13 @@ function handleEscape(run: Run, key?: string): void {
   else if (isWhyOpen(run)) closeWhy(run)
   else if (hasActiveRingToolOrSelection(run)) setSelection(run, null)
   else if (!cancelWaitingActions(run, { isRequested: true }) && key !== undefined) stopPresenting()
+}
+
+function handleEnter(run: Run): void {
+  const { tool } = run.state.getState()
+  if (tool === 'write') applyDraftWrite(run)
+  else if (tool === 'partition') applyDraftPartition(run)
+  else openClientCommandInput(run)
 }
 
 /** Acts like a click on the server with this number, if there is one. */

@@ -169,6 +169,12 @@ function toggleRecipient(run: Run, id: ServerId): void {
   else run.state.setState({ draftRecipients: [...picked, id].sort((a, b) => a - b) })
 }
 
+/** Sends a write to the servers that have been picked for it, and crashes the leader. */
+export function applyDraftWrite(run: Run): void {
+  requestQuickAction(run, { kind: 'crashDuringWrite', recipients: run.state.getState().draftRecipients })
+  resetRingTool(run)
+}
+
 /** Handles a click on a site: the crash tool crashes or restarts it, and any other tool selects or deselects it. */
 export function applyRingToolToSite(run: Run, name: string): void {
   const { tool, frame, selection, selectedSite } = run.state.getState()

@@ -4,7 +4,7 @@ import { formatNodeList } from '#content/narration/node-list.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool, RunState } from '#engine/client/run/state.ts'
-import { countDirectedActions, getWaitingActionsStore } from '#services/actions/waiting-actions.ts'
+import { countHiddenActions, getWaitingActionsStore } from '#services/actions/waiting-actions.ts'
 import { findSelectedTarget, toPartitionGroups } from '#services/selection/selection.ts'
 import { useRun } from '../components/hooks/run-context.ts'
 import { describeRecipients, formatTarget } from '../components/selectors/target-names.ts'
@@ -18,7 +18,7 @@ export function SelectionAnnouncer() {
   const run = useRun()
   const { state } = run
   // A directed action that has to wait leaves no button whose label could say so.
-  const count = useStore(getWaitingActionsStore(run), countDirectedActions)
+  const count = useStore(getWaitingActionsStore(run), countHiddenActions)
   const [text, setText] = useState('')
   useEffect(() => {
     setText(describeSelection(state.getState()) ?? '')

@@ -9,7 +9,7 @@ import type { Story, StorySource } from '#analysis/story/story.ts'
 import { ELECTION_TOPICS, needsCaption } from '#analysis/story/topics.ts'
 import { countLeadingMatches } from '#core/base/count-while.ts'
 import { groupByEvent, type MessageRecord } from '#core/simulation/history/records.ts'
-import type { Fact } from '#core/simulation/model/facts.ts'
+import { type Fact, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import { chooseHoldMs, TRANSITION_MS } from './holds.ts'
 import { Pace, type Stretch } from './pace.ts'
@@ -186,9 +186,9 @@ export class ScheduleBuilder {
 
   /**
    * Whether a change falls in the outlined part and is not told there. Of an election, that part tells only who wins, or
-   * else the campaign that shows it to have failed.
+   * else the campaign that shows it to have failed, and a campaign that the user has started.
    */
-  private isLeftOutOfOutline({ level, topic, stage, failedTerm }: Beat, position: Cursor): boolean {
+  private isLeftOutOfOutline({ level, topic, stage, failedTerm, facts }: Beat, position: Cursor): boolean {
     const { outlined } = this.telling
     if (outlined === undefined) return false
     const { after, until = cursorAt(Infinity) } = outlined
@@ -197,7 +197,8 @@ export class ScheduleBuilder {
     const endsRepair = stage === 'copy'
     // A reply is news unless it follows the caption of its commit, which an action may have cut short.
     const isNewsToClient = topic === 'reply' && this.beats.at(-1)?.topic !== 'commit'
-    return isInOutlinedPart && !(isOutline || endsRepair || isNewsToClient)
+    const isForced = facts.some(({ fact }) => isForcedTimeout(fact))
+    return isInOutlinedPart && !(isOutline || endsRepair || isNewsToClient || isForced)
   }
 
   /** Stands still before a change, so that the current caption has been read by the time that the beat's own appears. */

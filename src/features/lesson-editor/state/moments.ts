@@ -10,6 +10,7 @@ import { afterEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getRestStage } from '#engine/client/schedule/stage-rests.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { findPlanRest } from '#services/actions/plan-state.ts'
 import { getCaptionStore } from '#ui/caption/use-caption.ts'
 
 /** Returns a scenario as the scene of a step, without what only the simulator needs. */
@@ -47,6 +48,8 @@ export function getPlayheadPosition({ player, state }: Run): Bookmark {
 /** Like `getPlayheadPosition`, but goes back to a stage whose caption is still being read while the run moves on. */
 export function getCaptionPosition(run: Run): Bookmark {
   const playhead = getPlayheadPosition(run)
+  // The caption of a plan's rest is about the playhead, and not about the last beat.
+  if (findPlanRest(run) !== null) return playhead
   const { beat, phase } = run.player.getMoment() ?? {}
   if (playhead.stage !== undefined || beat?.stage === undefined || phase !== 'new') return playhead
   const atStage = { ...afterEventsAt(beat.position.at as Micros), stage: getRestStage(beat) }

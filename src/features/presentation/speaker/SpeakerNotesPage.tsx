@@ -10,6 +10,8 @@ import { cancelWaitingActions } from '#services/actions/waiting-actions.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
+import { useCaption } from '#ui/caption/use-caption.ts'
+import { WaysOn } from '#ui/caption/WaysOn.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { usePageTitle } from '#ui/components/hooks/browser.ts'
@@ -79,7 +81,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
         <main className="speaker-main">
           <WithServerNames>
             <div className="speaker-slide">
-              <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} />
+              <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} eventText={<RestText />} />
             </div>
             <SpeakerActions isPlaying={status.playback === 'playing'} send={channel.send} />
           </WithServerNames>
@@ -111,6 +113,19 @@ const Disconnected = () => (
     </p>
   </main>
 )
+
+/** This window shows only a caption's headline, except where the run waits for the speaker. */
+function RestText() {
+  const { text } = useCaption()
+  return (
+    text?.isPlanRest && (
+      <p>
+        {text.detail}
+        <WaysOn />
+      </p>
+    )
+  )
+}
 
 const LOCAL_COMMAND_PREFIXES = ['tool.', 'cluster.', 'presentation.goToStep']
 const LOCAL_DIALOGS = [

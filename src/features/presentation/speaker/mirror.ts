@@ -86,7 +86,9 @@ export function mirrorPresentation(
     if (playback !== 'playing') channel.send({ kind: 'play' })
   })
   const stopForwardingPlans = getPlanStore(run).subscribe(({ plan }, before) => {
-    if (plan !== null && plan !== before.plan) channel.send({ kind: 'plan', plan })
+    // After Undo or Redo, the audience window brings its own copy of a plan back.
+    const isNew = plan !== before.plan && typeof run.state.getState().operations.at(-1) === 'object'
+    if (plan !== null && isNew) channel.send({ kind: 'plan', plan })
   })
   const stopForwardingAnswers = store.subscribe(({ lesson, chosenAnswers, isAnswerRevealed }, before) => {
     const hasAnswerChanged = lesson === before.lesson && chosenAnswers !== before.chosenAnswers

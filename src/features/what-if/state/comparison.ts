@@ -13,7 +13,7 @@ import { addIntervention } from '#services/actions/edit.ts'
 import { autoplay, pausePlayback, seekToTime } from '#services/actions/playback.ts'
 import { cancelWaitingActions } from '#services/actions/waiting-actions.ts'
 import { serializeScenarioCompact } from '#services/persistence/scenario-repository.ts'
-import { setSelection } from '#services/selection/selection.ts'
+import { applyRingToolToServer, setSelection } from '#services/selection/selection.ts'
 import { type ComparisonOptions, endComparison } from '#services/ui-state/ui-store.ts'
 import { toComparedRun } from '../claims/compared-run.ts'
 import { describeOutcomes, type RunDifferencesSoFar } from '../claims/outcome.ts'
@@ -98,6 +98,7 @@ const linkRuns = (original: Run, variant: Run): (() => void)[] => [
   syncState(variant, original),
   pauseOnViolation(original, variant),
   endOnEdit(original),
+  passOnPicks(original, variant),
   completeInstantOnceDiverged(original, variant),
 ]
 
@@ -154,6 +155,18 @@ export function hasNewViolation(frame: Frame | null, before: Frame | null): bool
   if (frame === null || before === null || frame.epoch !== before.epoch) return false
   return frame.safety.pauseEvents.length > before.safety.pauseEvents.length
 }
+
+/** Lets a tool that waits for a server take it from either picture. Returns an unsubscribe function. */
+const passOnPicks = (original: Run, variant: Run): (() => void) =>
+  original.state.subscribe(({ selection }, before) => {
+    const isPicking = !['select', 'command', 'members'].includes(variant.state.getState().tool)
+    if (!isPicking || selection === before.selection || selection?.kind !== 'server') return
+    // The selection is still being copied to the variant.
+    queueMicrotask(() => {
+      setSelection(original, null)
+      applyRingToolToServer(variant, selection.server)
+    })
+  })
 
 /** Ends the comparison when the original scenario is edited or replaced. */
 const endOnEdit = (original: Run): (() => void) =>

@@ -15,7 +15,7 @@ import { findOfferedRetry } from '#services/actions/quick-actions.ts'
 import { findRepairToReplay } from '#services/actions/replay.ts'
 import { findWorkingLeader } from '#services/actions/suggestions.ts'
 import {
-  countDirectedActions,
+  countHiddenActions,
   expectsLeader,
   getWaitingActionsStore,
   sendsNewCommand,
@@ -174,7 +174,7 @@ function MoreMenu({ viewItems }: { readonly viewItems: MenuItems }) {
   const canDirect = useLessonPlayback(canDirectRun)
   const hasLeader = useThrottledRunState(() => expectsLeader(run))
   // The directed actions have no button that could show that they wait.
-  const count = useStore(getWaitingActionsStore(run), countDirectedActions)
+  const count = useStore(getWaitingActionsStore(run), countHiddenActions)
   const trigger = (
     <Button aria-label={t('More actions')} className="more-actions">
       {t('More')}

@@ -5,8 +5,12 @@ import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ClusterDiagramTool } from '#engine/client/run/state.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
-import { requestQuickAction } from '#services/actions/quick-actions.ts'
-import { applyDraftPartition, resetRingTool, toPartitionGroups } from '#services/selection/selection.ts'
+import {
+  applyDraftPartition,
+  applyDraftWrite,
+  resetRingTool,
+  toPartitionGroups,
+} from '#services/selection/selection.ts'
 import { Button } from '../../components/Button.tsx'
 import { CommandButton } from '../../components/CommandButton.tsx'
 import { useRun, useRunState } from '../../components/hooks/run-context.ts'
@@ -64,14 +68,10 @@ function CrashControls() {
 function PartialWriteControls() {
   const run = useRun()
   const recipients = useRunState((state) => state.draftRecipients)
-  const sendAndCrash = () => {
-    requestQuickAction(run, { kind: 'crashDuringWrite', recipients })
-    resetRingTool(run)
-  }
   return (
     <>
       <p>{describeRecipients(recipients)}</p>
-      <Button variant="primary" onClick={sendAndCrash}>
+      <Button variant="primary" onClick={() => applyDraftWrite(run)}>
         {t('Send and crash')}
       </Button>
     </>
