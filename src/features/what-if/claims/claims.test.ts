@@ -242,6 +242,13 @@ const EXAMPLES: readonly Example[] = [
     'S1 remains leader. So far, only the timing differs.',
   ],
   [
+    'a cut link is more than timing',
+    [run([50, put()]), run([49, slowLink(1, 3, 14), cut(2, 3)], [50, put()])],
+    71,
+    'S1 remains leader.',
+    'S1 remains leader.',
+  ],
+  [
     'one side has no fourth server',
     change([100, { kind: 'AddLearner', server: 4 }]),
     105,

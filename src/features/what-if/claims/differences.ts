@@ -38,9 +38,17 @@ export function describeDelay(contrast: Contrast): ComparisonClaim | null {
   if (lags.length === 0 || leaderLags.includes(undefined) || !isComparable) return null
   const delay = (leaderLags[0] ?? findLag(contrast, 'committed'))?.delay ?? 0
   const gap = Math.abs(delay)
-  if (gap < MIN_DELAY_MICROS) return { id: 'onlyTimingDiffers' }
+  if (gap < MIN_DELAY_MICROS) return hasOtherCutsOrVotes(contrast) ? null : { id: 'onlyTimingDiffers' }
   return { id: delay > 0 ? 'comesLater' : 'comesEarlier', gap }
 }
+
+/** Whether the runs differ in a way that no delay explains: in a cut link, or in whom a server has voted for in a term. */
+const hasOtherCutsOrVotes = ({ run, other, stateDiff }: Contrast): boolean =>
+  stateDiff.links.length > 0 ||
+  run.frame.servers.some(({ id, currentTerm, votedFor }) => {
+    const twin = other.frame.servers[id - 1]
+    return twin?.currentTerm === currentTerm && votedFor !== null && (twin.votedFor ?? votedFor) !== votedFor
+  })
 
 /** Names the most significant minor difference. Call it if there is no main difference, and no delay. */
 export function describeDetail(contrast: Contrast): ComparisonClaim | null {

@@ -21,7 +21,8 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
   const server = frame?.servers[id - 1]
   const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
   const buttonActions = actions.filter(isToolbarAction)
-  const menuActions = actions.filter((action) => !isToolbarAction(action))
+  // A narrow bar has no space for Command, so the menu has it too.
+  const menuActions = actions.filter((action) => !isToolbarAction(action) || action.kind === 'command')
   const name = formatNodeName(id)
   const moreButton = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
@@ -35,6 +36,7 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         <Button
           key={kind}
           variant="quiet"
+          className={kind === 'command' ? 'needs-wide-bar' : undefined}
           aria-label={fullLabel}
           title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
           disabledReason={disabledReason}

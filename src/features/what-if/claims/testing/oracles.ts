@@ -93,7 +93,8 @@ export const ORACLES: {
   logsDiffer: (_, { run, other }) => haveConflictingLogs(run, other),
   comesLater: ({ gap }, { run, other }) => onlyTimingDiffers(run, other) && followsBy(run, other, gap),
   comesEarlier: ({ gap }, { run, other }) => onlyTimingDiffers(run, other) && followsBy(other, run, gap),
-  onlyTimingDiffers: (_, { run, other }) => onlyTimingDiffers(run, other),
+  onlyTimingDiffers: (_, { run, other }) =>
+    onlyTimingDiffers(run, other) && !differIn('links', run, other) && !haveConflictingVotes(run, other),
   onlyDetailsDiffer: ({ aspect }, { run, other }) =>
     haveSameOutcome(run, other) && differIn(aspect, run, other),
   lookTheSame: (_, { run, other }) => lookTheSame(run, other),
@@ -262,6 +263,15 @@ const onlyTimingDiffers = (run: Replay, other: Replay): boolean =>
   listDifferingMeasures(run, other).every(
     (measure) => Math.min(measureDelay(run, other, measure), measureDelay(other, run, measure)) <= MAX_DELAY,
   )
+
+function haveConflictingVotes(run: Replay, other: Replay): boolean {
+  const votes = [run, other]
+    .flatMap(({ world }) => world.hosts.map(({ server }) => server))
+    .filter(({ votedFor }) => votedFor !== null)
+  return votes.some((a) =>
+    votes.some((b) => a.id === b.id && a.currentTerm === b.currentTerm && a.votedFor !== b.votedFor),
+  )
+}
 
 // Details
 
