@@ -379,7 +379,7 @@ async function measureDirecting(): Promise<void> {
         while (times.length < 5) {
           await page.waitForFunction(hasSettled, { frames: 0 })
           times.push(await measureUntilShownMs(page, effect, () => act(page)))
-          for (const key of ['Space', 'Control+z']) await page.keyboard.press(key)
+          for (const name of ['Pause', 'Undo']) await page.getByRole('button', { name, exact: true }).click()
         }
         report(`${action}, ${name}, ms`, [median(times) ?? Number.NaN], { max: 100 })
       }

@@ -135,16 +135,19 @@ function mustDirectedActionWait(
   return !isRequestedWhilePaused && isWriteUnderWay(frame)
 }
 
+/** The planners, once they have been downloaded. Another `import()` would let the page draw a frame first. */
+let planners: typeof import('./direct.ts') | undefined
+
 /** Time stands still while the planner loads and runs. */
 function startPlanning(run: Run, action: DirectedAction): void {
   const { operations } = run.state.getState()
   const unfreeze = freezeTime(run)
   getPlanStore(run).setState({ isBusy: true })
-  const planning = import('./direct.ts').then(
-    ({ direct }) => direct(run, action, { operations, requestAgain: () => requestQuickAction(run, action) }),
-    notifyChunkLoadError,
-  )
-  void trackWork(planning).finally(() => {
+  const plan = async () => {
+    planners ??= await import('./direct.ts').catch(() => void notifyChunkLoadError())
+    await planners?.direct(run, action, { operations, requestAgain: () => requestQuickAction(run, action) })
+  }
+  void trackWork(plan()).finally(() => {
     unfreeze()
     getPlanStore(run).setState({ isBusy: false })
   })
