@@ -372,9 +372,9 @@ test.describe('on a phone', () => {
     await expect(toolbar(page, 'S2').getByRole('button')).toHaveText([
       '',
       'Crash',
+      'Elect',
       'Time out',
       'Isolate',
-      'Command',
       'More',
       'Details',
     ])
@@ -382,6 +382,7 @@ test.describe('on a phone', () => {
     expect(await toolbar(page, 'S2').boundingBox()).toEqual(tools)
     expect(await serverCenter(page, 4)).toEqual(s4)
     await page.getByRole('button', { name: 'More for S2' }).tap()
+    await expect(menuItem(page, 'Command')).toBeVisible()
     await menuItem(page, 'Pause').tap()
     await expect(serverButton(page, 2, 'paused')).toBeVisible()
   })

@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED } from '#core/base/testing/test-size.ts'
-import { directRandomRun, type JudgedAction } from './testing/random-directing.ts'
+import { type CheckedAction, directRandomRun } from './testing/random-directing.ts'
 
 /** Ninety seeds try every kind of run with every number of servers. */
 const RUNS = byTestSize({ quick: 4, full: 90, long: 2700 })
@@ -12,7 +12,7 @@ const RUNS = byTestSize({ quick: 4, full: 90, long: 2700 })
 /** What only faults, bugs or unusual settings can cause. */
 const MISHAPS = ['unmatchedVictory', 'tooFewVotes', 'noTieFound', 'isDeposed', 'isNotStored', 'commitsAnyway']
 
-function listProblems({ source, label, falseStatements, isForecastToWin }: JudgedAction): string[] {
+function listProblems({ source, label, falseStatements, isForecastToWin }: CheckedAction): string[] {
   const problems = falseStatements.map((statement) => `it is false that ${statement}`)
   if (isForecastToWin && !['victory', 'unmatchedVictory', 'isLeader'].includes(label))
     problems.push('Ask says that it would win')
@@ -21,10 +21,10 @@ function listProblems({ source, label, falseStatements, isForecastToWin }: Judge
 }
 
 const listFailures = async (seed: number): Promise<string[]> =>
-  (await directRandomRun(seed)).flatMap((judged) =>
-    listProblems(judged).map(
+  (await directRandomRun(seed)).flatMap((checked) =>
+    listProblems(checked).map(
       (problem) =>
-        `${JSON.stringify(judged.action)} at ${judged.fork.at} µs gives ${judged.label}, but ${problem}`,
+        `${JSON.stringify(checked.action)} at ${checked.fork.at} µs gives ${checked.label}, but ${problem}`,
     ),
   )
 

@@ -38,8 +38,8 @@ export interface Verdict {
   readonly falseStatements: readonly string[]
 }
 
-/** Judges a planner's answer to an action. */
-export async function judge(
+/** Checks a planner's answer to an action. */
+export async function checkPlan(
   fork: SimulationForkPoint,
   action: Action,
   plan: Plan | PlanRefusal,

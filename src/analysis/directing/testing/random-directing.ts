@@ -15,7 +15,7 @@ import type { Settings } from '#core/simulation/model/settings.ts'
 import { forecastElections } from '../../ask/elections.ts'
 import type { SimulationForkPoint } from '../../ask/forked-simulation.ts'
 import { type Action, DirectedRun } from './directed-run.ts'
-import { judge, type Verdict } from './plan-oracle.ts'
+import { checkPlan, type Verdict } from './plan-oracle.ts'
 
 /** The first screen's settings, and no faults but the plans' own crashes. */
 const plainPlans = safeFuzzPlans.map(
@@ -95,7 +95,7 @@ const LIMITS = [
 ] as const
 
 /** The oracle's verdict on one action. */
-export interface JudgedAction extends Verdict {
+export interface CheckedAction extends Verdict {
   readonly source: string
   readonly action: Action
   readonly fork: SimulationForkPoint
@@ -104,7 +104,7 @@ export interface JudgedAction extends Verdict {
 }
 
 /** Plans each action at several moments of a random run, and follows one of the plans each time. */
-export async function directRandomRun(seed: number): Promise<JudgedAction[]> {
+export async function directRandomRun(seed: number): Promise<CheckedAction[]> {
   const [source, plans] = SOURCES[seed % SOURCES.length] as (typeof SOURCES)[number]
   const [sample] = await fc.sample(fc.tuple(plans, turns), { seed, numRuns: 1 })
   const [plan, randomTurns] = sample as NonNullable<typeof sample>
@@ -116,7 +116,7 @@ export async function directRandomRun(seed: number): Promise<JudgedAction[]> {
     { mayBreak: true },
   )
   const run = new DirectedRun(setup, world)
-  const actions: JudgedAction[] = []
+  const actions: CheckedAction[] = []
   for (const { followed, choice, wait } of randomTurns) {
     if (wait > 0) run.wait(micros(wait))
     const { fork } = run
@@ -128,7 +128,7 @@ export async function directRandomRun(seed: number): Promise<JudgedAction[]> {
     }))
     for (const { action, result } of results) {
       const isForecastToWin = action.kind === 'elect' && forecasts[action.server - 1]?.wins === true
-      actions.push({ source, action, fork, isForecastToWin, ...(await judge(fork, action, result)) })
+      actions.push({ source, action, fork, isForecastToWin, ...(await checkPlan(fork, action, result)) })
     }
     const next = results[followed]?.result
     if (next !== undefined && 'script' in next) run.follow(next)
