@@ -34,6 +34,6 @@ export const formatRoute = ({ message: { from, to } }: InFlightMessage): string 
 export const describeRecipients = (ids: readonly ServerId[]): string =>
   ids.length === 0
     ? t('No follower gets the entry. Select any that should.')
-    : t('The entry will reach {servers}, but the leader will not commit it.', {
+    : t('The entry will reach {servers}, uncommitted.', {
         servers: formatNodeList(ids),
       })
