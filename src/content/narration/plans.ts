@@ -3,6 +3,7 @@
 import type { DefeatReason, PlanOutcome, PlanRefusal } from '#analysis/directing/plan.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
+import { formatVoteTallies } from './facts/claim.ts'
 import { formatNodeList } from './node-list.ts'
 import { formatCommandInSentence } from './sentence.ts'
 
@@ -25,9 +26,7 @@ export function describePlanOutcome(outcome: PlanOutcome): OutcomeText | null {
         term,
       }),
       detail: t('The votes stand at {tallies}, so nobody has a majority.', {
-        tallies: tallies
-          .map(({ votes }) => String(votes))
-          .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes })),
+        tallies: formatVoteTallies(tallies),
       }),
     }
   }

@@ -2,7 +2,8 @@
 // leader or commits a write. So an action that needs either one waits in a queue, which is checked as playback moves.
 // Only then is the action added to the scenario's script. Meanwhile, playback tells only the outline.
 //
-// A directed action, such as Elect, keeps its place in the queue, and every action waits for the end of its plan.
+// A directed action keeps its place in the queue, and every action waits for the end of its plan. Only Elect goes ahead
+// of commands that wait for a leader, because the timers would otherwise choose one.
 
 import { dequal } from 'dequal'
 import {

@@ -142,7 +142,7 @@ const formatEntryContents = (entries: EntryContents): string =>
   entries.commands.length > 0 ? formatCommandList(entries.commands) : formatEntries(entries)
 
 /** Formats the candidates' vote counts as a score, such as "2 to 2 to 1". */
-const formatVoteTallies = (tallies: readonly { votes: number }[]): string =>
+export const formatVoteTallies = (tallies: readonly { votes: number }[]): string =>
   tallies
     .map(({ votes }) => String(votes))
     .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes }))
