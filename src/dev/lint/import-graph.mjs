@@ -23,7 +23,7 @@ import { parseSync, Visitor } from 'rolldown/utils'
 /** The top-level folders of `src`, earliest layer first. */
 const LAYERS = 'core analysis content engine narrator services ui tools features app cli dev'.split(' ')
 /** The folders of `src/ui`, earliest first. */
-const UI_GROUPS = 'components caption controls pictures debugger workspace sharing lesson'.split(' ')
+const UI_GROUPS = 'components caption controls pictures debugger workspace sharing summary lesson'.split(' ')
 const DETERMINISTIC_LAYERS = ['core', 'analysis', 'content']
 /**
  * The latest layer that a layer's tests may import, if that is not their own. Tests of playback act as a user does, and

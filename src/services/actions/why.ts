@@ -63,6 +63,9 @@ export const getWhyStore = memoizePerRun((run) => {
   return store
 })
 
+/** Returns the store that counts the mounted views with a place for a run's answers. Without one, there is no "Why?". */
+export const getWhyPlaceCountStore = memoizePerRun(() => createStore(() => 0))
+
 export const isWhyOpen = (run: Run): boolean => getWhyStore(run).getState().isOpen
 
 /** Pauses, and shows the reason for the caption or, given a subject, the list of its causes. */

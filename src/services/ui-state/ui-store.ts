@@ -45,6 +45,8 @@ export type DialogId =
   | 'inspect'
   /** Breaking a rule of Raft on purpose. */
   | 'rules'
+  /** The run on one page. */
+  | 'summary'
   | 'share'
   | 'export'
   | 'qrCode'

@@ -3,16 +3,20 @@
 
 import { dequal } from 'dequal'
 import { use, useLayoutEffect, useMemo } from 'react'
-import { createStore, useStore } from 'zustand'
+import { useStore } from 'zustand'
 import type { WhySubject } from '#core/scenario/why-subject.ts'
-import { memoizePerRun } from '#engine/client/run/run.ts'
-import { askWhyAbout, getWhyStore, isWhyOpen, openWhy, releaseWhySubject } from '#services/actions/why.ts'
+import {
+  askWhyAbout,
+  getWhyPlaceCountStore,
+  getWhyStore,
+  isWhyOpen,
+  openWhy,
+  releaseWhySubject,
+} from '#services/actions/why.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { getDebuggerStore, whyCannotShowDebugger } from './debugger-state.ts'
 import { useRun } from './run-context.ts'
 import { AskingRunContext } from './use-lesson-state.ts'
-
-const getPlaceCountStore = memoizePerRun(() => createStore(() => 0))
 
 /** Says that the calling view can show the current run's answers, while it is mounted and `isOffered`. */
 export function useOfferWhy(isOffered = true): void {
@@ -21,8 +25,8 @@ export function useOfferWhy(isOffered = true): void {
     if (!isOffered) return
     // Creating that store makes a new step of a lesson clear the subject.
     getDebuggerStore(run)
-    getPlaceCountStore(run).setState((count) => count + 1)
-    return () => getPlaceCountStore(run).setState((count) => count - 1)
+    getWhyPlaceCountStore(run).setState((count) => count + 1)
+    return () => getWhyPlaceCountStore(run).setState((count) => count - 1)
   }, [run, isOffered])
 }
 
@@ -40,7 +44,7 @@ export function usePointing(): Pointing {
   const run = useRun()
   // In a comparison, the original run has the lesson, the clock and the one "Why?" button.
   const opener = use(AskingRunContext) ?? run
-  const isOffered = useStore(getPlaceCountStore(run), (count) => count > 0)
+  const isOffered = useStore(getWhyPlaceCountStore(run), (count) => count > 0)
   const subject = useStore(getWhyStore(run), (state) => state.subject)
   return useMemo(() => {
     const pointAt: PointAt = (target) => {

@@ -1,0 +1,41 @@
+import type { StoredPosition } from '#core/simulation/history/position.ts'
+import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
+import { getScenarioForExport } from '#engine/client/run/view-state.ts'
+import { getLessonStore } from '../lesson-player/lesson-state.ts'
+import { findWalkthroughEnd } from '../sharing/link-state.ts'
+import { findSeenSummary, getSeenSummaryStore } from './open-summary.ts'
+
+/**
+ * Returns the position at which a run's summary ends: the playhead, an unedited link's shared position, or the end of
+ * the summary that the user has seen, whichever is last. So rewinding does not shrink it.
+ */
+export function findSummaryEnd(run: Run): StoredPosition {
+  const { at, skip } = [findWalkthroughEnd(run), findSeenSummary(run)?.end].reduce<StoredPosition>(
+    (last, position) => (position && isAfter(position, last) ? position : last),
+    getScenarioForExport(run).view,
+  )
+  return { at, skip }
+}
+
+/** Notes that the user sees the summary up to `end`. */
+export function rememberSummary(run: Run, end: StoredPosition): void {
+  forgetSummaryOnLeaving(run)
+  const { scenario } = run.state.getState()
+  getSeenSummaryStore(run).setState({ scenario, end, origin: findSeenSummary(run)?.origin ?? null })
+}
+
+const forgetSummaryOnLeaving = memoizePerRun((run) => {
+  const store = getSeenSummaryStore(run)
+  const forget = () => store.setState(null, true)
+  // An earlier slide must not show what a later one asks about.
+  getLessonStore(run).subscribe(({ index }, before) => index !== before.index && forget())
+  run.state.subscribe(({ openCount }, before) => {
+    if (openCount !== before.openCount) return forget()
+    // Whoever plays on beyond the end is somewhere new, and no longer needs a way back.
+    const seen = findSeenSummary(run)
+    if (seen?.origin && run.player.now > seen.end.at + 1) store.setState({ origin: null })
+  })
+})
+
+export const isAfter = (a: StoredPosition, b: StoredPosition): boolean =>
+  a.at === b.at ? (a.skip ?? Infinity) > (b.skip ?? Infinity) : a.at > b.at
