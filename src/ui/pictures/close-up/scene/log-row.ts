@@ -21,6 +21,7 @@ import {
   rectShape,
   type Shape,
   snapshotShape,
+  type TextShape,
   textShape,
 } from '../../logs/scene/shapes.ts'
 import type { CloseUpScene } from './scene.ts'
@@ -55,7 +56,7 @@ const ANY_FONT_SIZE = 0
 const CELL_TEXT_RATIO = 0.85
 
 /** Whether a server is drawn with a leader's crown. */
-const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
+export const isLeading = ({ role, state }: ServerViewModel): boolean => role === 'leader' && state !== 'down'
 
 /** The space between two cells is `ratio` of a column, up to `maxEm`. */
 const CELL_GAP = { maxEm: 0.35, ratio: 0.12 } as const
@@ -176,6 +177,20 @@ export const nameShape = (
   noteFontSize: fontSize,
   opacity: 1,
 })
+
+export const CROWN_OR_CROSS_WIDTH_EM = 1.7
+
+/** Builds a crashed server's cross or a leader's crown, from `x` on. For any other server, the shape draws nothing. */
+export function crownOrCrossShape(
+  server: ServerViewModel,
+  x: number,
+  band: Band,
+  fontSize: number,
+): NameShape | TextShape {
+  if (server.state !== 'down') return nameShape(server, '', x, band, fontSize)
+  const center = centerOf({ x, width: CROWN_OR_CROSS_WIDTH_EM * fontSize, ...band })
+  return textShape('✕', center, { fontSize, style: 'loss' })
+}
 
 /** A disc's diameter is `ratio` of its row's height, but at least `minEm`. */
 const DISC_SIZE = { ratio: 0.86, minEm: 1.7 } as const

@@ -9,7 +9,14 @@ import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { formatServerName } from '../../../components/format.ts'
 import { centerOf } from '../../common/geometry.ts'
 import { rectShape, type Shape, textShape } from '../../logs/scene/shapes.ts'
-import { buildIndexLabels, buildLog, describeRow, type LogGrid, nameShape } from './log-row.ts'
+import {
+  buildIndexLabels,
+  buildLog,
+  CROWN_OR_CROSS_WIDTH_EM,
+  crownOrCrossShape,
+  describeRow,
+  type LogGrid,
+} from './log-row.ts'
 import type { CloseUpScene } from './scene.ts'
 import { type CloseUpOptions, combineScenes, fitFontSize, MARGIN_EM } from './scene.ts'
 
@@ -23,8 +30,8 @@ export interface FigurePanel {
 const WIDTH_EM = {
   /** The servers' names, left of all panels. */
   names: 1.9,
-  /** The start of a panel, which has a leader's crown or a crashed server's cross. */
-  gutter: 1.7,
+  /** The start of a panel. */
+  gutter: CROWN_OR_CROSS_WIDTH_EM,
   /** The space after a panel. */
   gap: 0.5,
   /** A log entry in an earlier stage. */
@@ -55,8 +62,8 @@ const LABELS_HEIGHT_EM = HEIGHT_EM.indexes + HEIGHT_EM.caption
 const INDEXES_OFFSET_EM = 0.6 * HEIGHT_EM.indexes
 /** How far the center of the stage's letter is from a panel's bottom. */
 const CAPTION_OFFSET_EM = 0.55 * HEIGHT_EM.caption
-/** The CSS classes of the panels' backgrounds and of a crashed server's cross. */
-const STYLE = { currentPanel: 'value', earlierPanel: 'card', crashCross: 'loss' } as const
+/** The CSS classes of the panels' backgrounds. */
+const STYLE = { currentPanel: 'value', earlierPanel: 'card' } as const
 /** The gap between two rows at which the outlines of highlighted entries do not touch. */
 const OUTLINED_GAP_PX = 13
 /** The height that an entry needs for its term and its command. */
@@ -161,15 +168,8 @@ function buildPanel(
       hasOpenQuestion: options.hasOpenQuestion,
       hasLabels: isCurrent,
     })
-    const cross = textShape(
-      '✕',
-      { x: x + (WIDTH_EM.gutter / 2) * fontSize, y },
-      { fontSize, style: STYLE.crashCross },
-    )
-    // The panels share one column of names. An empty name draws only the crown, if the server leads.
-    const crown = nameShape(server, '', x, band, fontSize)
     return {
-      shapes: [...log, server.state === 'down' ? cross : crown],
+      shapes: [...log, crownOrCrossShape(server, x, band, fontSize)],
       description: isCurrent ? [describeRow(server)] : [],
     }
   })

@@ -64,7 +64,7 @@ export interface NameShape extends Placed {
   readonly notes: readonly string[]
   readonly fontSize: number
   readonly noteFontSize: number
-  readonly style?: 'down' | 'violation' | undefined
+  readonly style?: 'down' | 'violation' | 'outdated' | undefined
   /**
    * Draws the name in a disc as wide as the box, as on the ring of servers. The crown is then above the disc,
    * and the notes come after it.
@@ -110,7 +110,18 @@ interface RectShape extends Placed {
 /** A line or a small marker, given as SVG path data. Its `style` is a CSS class. */
 interface PathShape {
   readonly kind: 'path'
-  readonly style: 'route' | 'guide' | 'arrow' | 'next' | 'probing' | 'matched' | 'tie' | 'pointer' | 'disk'
+  readonly style:
+    | 'route'
+    | 'guide'
+    | 'arrow'
+    | 'next'
+    | 'probing'
+    | 'matched'
+    | 'tie'
+    | 'pointer'
+    | 'disk'
+    | 'wall'
+    | 'pause'
   readonly d: string
   readonly opacity: number
   readonly term?: number | undefined

@@ -1,0 +1,166 @@
+// The picture of a summary's panel: the servers' logs, drawn with the rows of the lessons' Figure 8.
+
+import { formatPartitionGroups } from '#content/narration/sentence.ts'
+import { joinPhrases } from '#core/i18n/join.ts'
+import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { RunSummary, SummaryPanel } from '#narrator/summary/summary.ts'
+import {
+  buildIndexLabels,
+  buildLog,
+  CROWN_OR_CROSS_WIDTH_EM,
+  crownOrCrossShape,
+  describeRow,
+  indexBox,
+  isLeading,
+  type LogGrid,
+  nameShape,
+  spanBox,
+} from '../../pictures/close-up/scene/log-row.ts'
+import { type CloseUpScene, combineScenes } from '../../pictures/close-up/scene/scene.ts'
+import { type Band, estimateLabelWidth, type Size } from '../../pictures/common/geometry.ts'
+import { getEntryLook } from '../../pictures/logs/scene/rows.ts'
+import { fitText, pathShape, rectShape, type Shape, textShape } from '../../pictures/logs/scene/shapes.ts'
+import {
+  formatRowName,
+  formatVote,
+  formatVotesHeader,
+  layOutPanel,
+  PAUSE_WIDTH_EM,
+  type PanelLayout,
+} from './panel-layout.ts'
+import { groupBySide, isNonVoter, isOutdatedLeader, listNewStretches, listVotesOf } from './panel-marks.ts'
+
+/** Builds a panel's picture, in which all text has at least `fontSize`. See `layOutPanel` for `maxWidth`. */
+export function buildPanelScene(
+  panel: SummaryPanel,
+  fontSize: number,
+  maxWidth = Infinity,
+): CloseUpScene & Size {
+  const layout = layOutPanel(panel, fontSize, maxWidth)
+  const { width, height, rows } = layout
+  const walls = layout.walls.map((y) => pathShape('wall', `M0 ${y}H${width}`))
+  const sides =
+    walls.length === 0
+      ? []
+      : [t('The network is partitioned: {groups}', { groups: formatPartitionGroups(panel.sides) })]
+  const scene = combineScenes(
+    { shapes: [...buildHeader(panel, layout), ...walls], description: sides },
+    ...rows.map(({ server, band }) => ({
+      shapes: buildRow(panel, server, band, layout),
+      description: [describeServer(panel, server)],
+    })),
+  )
+  return { ...scene, width, height }
+}
+
+/** Returns the size of a panel's picture in pixels. Without `maxWidth`, that is its natural size. */
+export function measurePanel(panel: SummaryPanel, fontSize: number, maxWidth = Infinity): Size {
+  const { width, height } = layOutPanel(panel, fontSize, maxWidth)
+  return { width, height }
+}
+
+/** The least space between two index numbers. */
+const INDEX_GAP_EM = 0.3
+
+function buildHeader(
+  { election }: SummaryPanel,
+  { grid, headerY, votesX, hasShortVotes }: PanelLayout,
+): Shape[] {
+  const { fontSize } = grid
+  const labelPitch = estimateLabelWidth(String(grid.last), fontSize) + INDEX_GAP_EM * fontSize
+  const columnsPerLabel = Math.ceil(labelPitch / grid.pitch)
+  const indexes = buildIndexLabels(grid, headerY).filter((_, i) => i % columnsPerLabel === 0)
+  if (election === null) return indexes
+  const anchor = { x: votesX, y: headerY, align: 'left' } as const
+  return [
+    ...indexes,
+    textShape(formatVotesHeader(election.term, hasShortVotes), anchor, { fontSize, style: 'note' }),
+  ]
+}
+
+function buildRow(panel: SummaryPanel, server: ServerViewModel, band: Band, layout: PanelLayout): Shape[] {
+  const { grid, marksX, votesX, hasShortVotes } = layout
+  const { fontSize } = grid
+  const y = band.y + band.height / 2
+  const mark = crownOrCrossShape(server, marksX, band, fontSize)
+  const shapes: Shape[] = [
+    { ...nameShape(server, formatRowName(panel, server), 0, band, fontSize), leaderTerm: null },
+    mark.kind === 'name' && isOutdatedLeader(panel, server) ? { ...mark, style: 'outdated' } : mark,
+    ...buildLog(server, grid, band, { targets: [], hasOpenQuestion: false, minFontSize: fontSize }),
+    ...listNewStretches(panel, server.id).map(({ first, last }) => outlineShape(grid, band, first, last)),
+  ]
+  if (server.state === 'paused') {
+    const centerEm = isLeading(server)
+      ? CROWN_OR_CROSS_WIDTH_EM + PAUSE_WIDTH_EM / 2
+      : CROWN_OR_CROSS_WIDTH_EM / 2
+    shapes.push(pauseShape(marksX + centerEm * fontSize, y, fontSize))
+  }
+  // The ellipsis alone would suggest that the log goes on up to the first column.
+  if (server.lastIndex > 0 && server.lastIndex < grid.first - 1) {
+    const { width } = spanBox(grid, band, grid.first, grid.last)
+    const texts = [t('ends at index {index}', { index: server.lastIndex }), String(server.lastIndex)]
+    const style = { fontSize, minFontSize: fontSize, maxWidth: width, style: 'note' } as const
+    shapes.push(...fitText(texts, { x: grid.x, y, align: 'left' }, style))
+  }
+  const vote = formatVote(panel, server, hasShortVotes)
+  if (vote !== '') {
+    const style = listVotesOf(panel, server.id).includes(server.id) ? 'strong' : 'note'
+    shapes.push(textShape(vote, { x: votesX, y, align: 'left' }, { fontSize, style }))
+  }
+  return shapes
+}
+
+const OUTLINE_GAP_PX = 2.75
+
+/** Outlines new entries. In a narrow grid, the outline keeps to the middle of the space between two cells. */
+function outlineShape(grid: LogGrid, band: Band, first: number, last: number): Shape {
+  const { x, y, width, height } = spanBox(grid, band, first, last)
+  const gap = Math.min(OUTLINE_GAP_PX, (grid.pitch - indexBox(grid, band, first).width) / 2)
+  return rectShape('focus', {
+    x: x - gap,
+    y: y - OUTLINE_GAP_PX,
+    width: width + 2 * gap,
+    height: height + 2 * OUTLINE_GAP_PX,
+  })
+}
+
+const PAUSE_BARS_EM = { distance: 0.36, height: 0.7 } as const
+
+function pauseShape(x: number, y: number, fontSize: number): Shape {
+  const [distance, height] = [PAUSE_BARS_EM.distance * fontSize, PAUSE_BARS_EM.height * fontSize]
+  return pathShape('pause', `M${x - distance / 2} ${y - height / 2}v${height}m${distance} 0v${-height}`)
+}
+
+const describeServer = (panel: SummaryPanel, server: ServerViewModel): string =>
+  joinPhrases(
+    describeRow(server),
+    isOutdatedLeader(panel, server) && t('leader of an earlier term'),
+    isNonVoter(panel, server) && t('not a voter'),
+    panel.election !== null && listVotesOf(panel, server.id).length > 0 && formatVote(panel, server, false),
+  )
+
+/** Explains the marks that a summary's pictures use. Empty if they have none. */
+export function describeLegend({ panels }: RunSummary): string {
+  const hasServer = (test: (panel: SummaryPanel, server: ServerViewModel) => boolean) =>
+    panels.some((panel) => panel.servers.some((server) => test(panel, server)))
+  const hasLook = (look: string) =>
+    hasServer((_, server) => server.entries.some(({ index }) => getEntryLook(server, index) === look))
+  return [
+    hasServer((_, { entries }) => entries.length > 0) && t('Number in an entry: its term'),
+    hasLook('committed') && t('Solid: committed'),
+    hasLook('stored') && t('Tinted: not committed'),
+    hasLook('unwritten') && t('Dotted: not on disk yet'),
+    panels.some(({ newEntries }) => newEntries.length > 0) && t('Outlined: new in this part'),
+    hasServer(({ columns }, { snapshot }) => (snapshot?.lastCompactedIndex ?? 0) >= columns.first) &&
+      t('Solid bar: snapshot'),
+    hasServer((panel, server) => isLeading(server) && !isOutdatedLeader(panel, server)) && t('Crown: leader'),
+    hasServer(isOutdatedLeader) && t('Hollow crown: leader of an earlier term'),
+    hasServer((_, { state }) => state === 'down') && t('Cross: crashed'),
+    hasServer((_, { state }) => state === 'paused') && t('Two bars: paused'),
+    hasServer(isNonVoter) && t('Name in parentheses: not a voter'),
+    panels.some((panel) => groupBySide(panel).length > 1) && t('Line between servers: partition'),
+  ]
+    .filter((item) => item !== false)
+    .join(' · ')
+}
