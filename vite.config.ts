@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
 import { APP_PORT } from './src/cli/port.ts'
@@ -21,6 +22,7 @@ import {
 import { singleFileCopyPlugin } from './src/dev/vite/single-file-copy-plugin.ts'
 import { splitCatalogPlugin, workerStringsPlugin } from './src/dev/vite/split-catalog-plugin.ts'
 
+const NO_SKELETONS = fileURLToPath(new URL('./src/dev/vite/no-skeletons.ts', import.meta.url))
 const ISOLATED_TESTS = ['src/**/*.isolated.test.ts', 'src/**/*.test.tsx']
 /**
  * The modules that the shared tests leave to Node, which runs them a fifth faster than Vite's module runner does. The
@@ -61,8 +63,13 @@ export default defineConfig({
     singleFileCopyPlugin(),
     serviceWorkerPlugin(),
   ],
-  // Base UI imports a shim for React 17, which would add to the first download.
-  resolve: { alias: [{ find: /^use-sync-external-store\/shim$/, replacement: 'react' }] },
+  // Base UI's shim for React 17, and the parser of ICU skeletons, would add to the first download.
+  resolve: {
+    alias: [
+      { find: /^use-sync-external-store\/shim$/, replacement: 'react' },
+      { find: '@formatjs/icu-skeleton-parser', replacement: NO_SKELETONS },
+    ],
+  },
   // One file per worker: WebKit evaluates a worker's entry file again when a chunk imports it.
   worker: {
     format: 'es',

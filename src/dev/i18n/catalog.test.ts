@@ -70,12 +70,15 @@ describe('a catalog', () => {
     expect(compileCatalog(text)).toEqual({ One: 'Un', Three: 'Trois' })
   })
 
-  test.each(['{serveur} vote', 'vote', '{server} <b>vote</b>', '{server vote'])(
-    'rejects “%s”',
-    (translation) => {
-      expect(() => compileCatalog(entry('{server} votes', translation))).toThrow('“{server} votes”')
-    },
-  )
+  test.each([
+    '{serveur} vote',
+    'vote',
+    '{server} <b>vote</b>',
+    '{server vote',
+    '{server, number, ::percent}',
+  ])('rejects “%s”', (translation) => {
+    expect(() => compileCatalog(entry('{server} votes', translation))).toThrow('“{server} votes”')
+  })
 
   test.each(['**Vote** (§5.3)', '**Vote**', 'Vote (§5.2)', '**Vote (§5.2)'])(
     'rejects “%s”',

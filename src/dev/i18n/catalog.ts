@@ -67,10 +67,14 @@ export const listEntries = (byContext: GetTextTranslations['translations']): Get
 /** Whether an entry has gettext's `fuzzy` flag, which means that it was translated from an earlier wording. */
 const needsReview = ({ comments }: GetTextTranslation): boolean => comments?.flag?.includes('fuzzy') ?? false
 
+/** Matches the start of an ICU skeleton, whose parser the build leaves out (`no-skeletons.ts`). */
+const SKELETON = /,\s*(?:number|date|time)\s*,\s*::/
+
 /** Returns how a translation fails to keep the placeholders, citations or bold markup of `message`, or `null`. */
 export function checkTranslation(message: string, translation: string): string | null {
   if (!dequal(listCitations(message), listCitations(translation))) return 'cites other sections'
   if (boldMarkupOf(message) !== boldMarkupOf(translation)) return 'does not keep the **bold** markup'
+  if (SKELETON.test(translation)) return 'uses an ICU skeleton, which the app cannot format'
   const expected = listPlaceholders(message)
   const actual = listPlaceholders(translation)
   // The message is plain text that only looks like ICU syntax, such as a line of JSON.
