@@ -1,16 +1,14 @@
 import { useId } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { Segments } from '#ui/components/Segments.tsx'
+import { EXPORT_IMAGE_THEMES, type ExportImageTheme } from '#ui/sharing/svg-export/offscreen.ts'
 import type { SvgImage } from '#ui/sharing/svg-export/svg-image.ts'
-import {
-  EXPORT_IMAGE_SECTIONS,
-  EXPORT_IMAGE_THEMES,
-  type ExportImageSection,
-  type ExportImageTheme,
-} from './image-renderer.tsx'
+import { EXPORT_IMAGE_SECTIONS, type ExportImageSection } from './image-renderer.tsx'
 import { canEncodeVideo } from './video.ts'
 import './export-panel.css'
 
+const SUBJECTS = ['cluster', 'summary'] as const
+const SUBJECT_LABELS = { cluster: t('Cluster'), summary: t('Summary') } as const
 const CONTENT_LABELS = {
   ring: t('Servers'),
   logs: t('Logs'),
@@ -24,6 +22,8 @@ const SCALES = [1, 2, 4] as const
 
 /** What to export, and in which form. */
 export interface ExportOptions {
+  /** A summary has no video, and ignores the options for the contents. */
+  readonly subject: (typeof SUBJECTS)[number]
   /** Which pictures to include: the ring, the logs, or both. Never empty. */
   readonly sections: readonly ExportImageSection[]
   readonly theme: ExportImageTheme
@@ -44,12 +44,13 @@ interface Props {
   readonly image: SvgImage | null
   /** Whether there is an answer that the chosen format can include. */
   readonly offersAnswer: boolean
+  readonly offersSummary: boolean
   readonly onChange: (change: Partial<ExportOptions>) => void
 }
 
 /** The fields for an export's contents, colors, format and size. */
-export function ExportOptionFields({ options, image, offersAnswer, onChange }: Props) {
-  const { sections, theme, format, scale, hasCaptions, hasAnswer } = options
+export function ExportOptionFields({ options, image, offersAnswer, offersSummary, onChange }: Props) {
+  const { subject, sections, theme, format, scale, hasCaptions, hasAnswer } = options
   const chooseContents = (chosen: readonly (keyof typeof CONTENT_LABELS)[]) => {
     const pictures = chosen.filter((content) => content !== 'captions' && content !== 'answer')
     if (pictures.length === 0) return
@@ -61,17 +62,28 @@ export function ExportOptionFields({ options, image, offersAnswer, onChange }: P
   }
   return (
     <>
-      <CheckboxGroupField
-        title={t('Show')}
-        options={[...EXPORT_IMAGE_SECTIONS, 'captions', ...(offersAnswer ? (['answer'] as const) : [])]}
-        labels={CONTENT_LABELS}
-        value={[
-          ...sections,
-          ...(hasCaptions ? (['captions'] as const) : []),
-          ...(hasAnswer ? (['answer'] as const) : []),
-        ]}
-        onChange={chooseContents}
-      />
+      {offersSummary && (
+        <RadioGroupField
+          title={t('Picture')}
+          options={SUBJECTS}
+          labels={SUBJECT_LABELS}
+          value={subject}
+          onChange={(value) => onChange({ subject: value })}
+        />
+      )}
+      {subject === 'cluster' && (
+        <CheckboxGroupField
+          title={t('Show')}
+          options={[...EXPORT_IMAGE_SECTIONS, 'captions', ...(offersAnswer ? (['answer'] as const) : [])]}
+          labels={CONTENT_LABELS}
+          value={[
+            ...sections,
+            ...(hasCaptions ? (['captions'] as const) : []),
+            ...(hasAnswer ? (['answer'] as const) : []),
+          ]}
+          onChange={chooseContents}
+        />
+      )}
       <RadioGroupField
         title={t('Colors')}
         options={EXPORT_IMAGE_THEMES}
@@ -81,7 +93,9 @@ export function ExportOptionFields({ options, image, offersAnswer, onChange }: P
       />
       <RadioGroupField
         title={t('Format')}
-        options={FORMATS.filter((value) => value !== 'video' || canEncodeVideo())}
+        options={FORMATS.filter((value) =>
+          subject === 'summary' ? !isVideoFormat(value) : value !== 'video' || canEncodeVideo(),
+        )}
         labels={FORMAT_LABELS}
         value={format}
         onChange={(value) => onChange({ format: value })}

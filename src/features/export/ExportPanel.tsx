@@ -11,6 +11,7 @@ import { getWhyStore } from '#services/actions/why.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
 import { getSharedName } from '#services/sharing/shared-name.ts'
+import { canSummarize } from '#services/summary/open-summary.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { getAnswerText } from '#ui/caption/why/shown-answer.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -19,6 +20,7 @@ import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useIsAtRest, useSubject } from '#ui/pictures/common/use-subject.ts'
 import { rasterizeToPng, type SvgImage, svgToDataUrl } from '#ui/sharing/svg-export/svg-image.ts'
 import { loadExportFonts } from '#ui/sharing/svg-export/svg-text.ts'
+import { isExportOpenedFromSummary } from '#ui/summary/picture/open-summary-export.ts'
 import { type ExportCaption, getExportCaption } from './caption-band.ts'
 import { ExportOptionFields, type ExportOptions, isVideoFormat } from './ExportOptionFields.tsx'
 import {
@@ -27,6 +29,7 @@ import {
   ImageRenderer,
   layOutExportImage,
 } from './image-renderer.tsx'
+import { SummaryExportPreview } from './SummaryExportPreview.tsx'
 import { useSimulateRange, VideoRangeFields } from './VideoRangeFields.tsx'
 import { renderVideo, type VideoExportOptions } from './video.ts'
 import { getDefaultVideoRange, getVideoSchedule, type VideoRange, validateVideoRange } from './video-range.ts'
@@ -35,6 +38,7 @@ import '#ui/components/dialog.css'
 
 /** The most recently chosen export options, restored when the dialog reopens. */
 let lastOptions: ExportOptions = {
+  subject: 'cluster',
   sections: ['ring', 'logs'],
   theme: 'light',
   format: 'svg',
@@ -46,14 +50,21 @@ let lastOptions: ExportOptions = {
 /**
  * The content of the Export dialog. Opening it pauses playback and captures the displayed moment. The preview
  * and an SVG or PNG show that moment. A video or GIF shows a range of time, which by default ends or starts there.
+ * A summary ends where the one on the page does.
  */
 export function ExportPanel() {
   const run = useRun()
   const paused = usePausedState(run)
-  const [options, updateOptions] = useExportOptions()
+  const offersSummary = canSummarize(run)
+  const [options, updateOptions] = useExportOptions(offersSummary)
   const [chosenRange, setRange] = useState<VideoRange | null>(null)
   const { sections, theme, format, scale, hasCaptions } = options
-  const { image, isOutdated } = useRenderedImage(run, paused, options)
+  const isSummary = options.subject === 'summary'
+  const cluster = useRenderedImage(run, isSummary ? null : paused, options)
+  const [summaryImage, setSummaryImage] = useState<SvgImage | null>(null)
+  const { image, isOutdated } = isSummary
+    ? { image: summaryImage, isOutdated: summaryImage === null }
+    : cluster
   const { progress, exportVideo } = useVideoExport(run)
   const isVideo = isVideoFormat(format)
   const range = chosenRange ?? paused?.defaultRange ?? null
@@ -64,16 +75,21 @@ export function ExportPanel() {
     const baseName = toScenarioFileName(getSharedName(run)).replace('.whitewater.json', '')
     if (image === null || range === null) return
     if (isVideo) void exportVideo({ ...range, sections, theme, format, hasCaptions }, baseName)
-    else void downloadImage(image, `${baseName}.${format}`, format === 'png' ? scale : null)
+    else
+      void downloadImage(
+        image,
+        `${baseName}${isSummary ? '-summary' : ''}.${format}`,
+        format === 'png' ? scale : null,
+      )
   }
   return (
     <>
       <div className="export-layout">
         <div className="export-preview" aria-busy={isOutdated}>
-          {progress !== null ? (
-            <VideoPreview canvas={progress.canvas} />
+          {isSummary ? (
+            paused !== null && <SummaryExportPreview theme={theme} onImage={setSummaryImage} />
           ) : (
-            image !== null && <img src={svgToDataUrl(image.svg)} alt={t('Export preview')} />
+            <ClusterPreview image={image} progress={progress} />
           )}
         </div>
         <fieldset className="export-options" disabled={progress !== null}>
@@ -81,6 +97,7 @@ export function ExportPanel() {
             options={options}
             image={image}
             offersAnswer={!isVideo && Boolean(paused?.answer)}
+            offersSummary={offersSummary}
             onChange={updateOptions}
           />
           {isVideo && range !== null && <VideoRangeFields range={range} onChange={setRange} />}
@@ -107,13 +124,18 @@ export function ExportPanel() {
   )
 }
 
-function useExportOptions() {
-  const [options, setOptions] = useState(lastOptions)
+/** Returns the options in effect. A choice that is not available now is kept for when it is. */
+function useExportOptions(offersSummary: boolean) {
+  const [chosen, setChosen] = useState<ExportOptions>(() =>
+    isExportOpenedFromSummary() ? { ...lastOptions, subject: 'summary' } : lastOptions,
+  )
   const updateOptions = (change: Partial<ExportOptions>) => {
-    lastOptions = { ...options, ...change }
-    setOptions(lastOptions)
+    lastOptions = { ...lastOptions, ...change }
+    setChosen({ ...chosen, ...change })
   }
-  return [options, updateOptions] as const
+  const subject = offersSummary ? chosen.subject : 'cluster'
+  const format = subject === 'summary' && isVideoFormat(chosen.format) ? 'png' : chosen.format
+  return [{ ...chosen, subject, format } satisfies ExportOptions, updateOptions] as const
 }
 
 interface SaveButtonProps {
@@ -143,6 +165,17 @@ function SaveOrCancelButton({ progress, isOutdated, rangeError, onSave }: SaveBu
       {t('Save')}
     </Button>
   )
+}
+
+function ClusterPreview({
+  image,
+  progress,
+}: {
+  image: SvgImage | null
+  progress: VideoExportProgress | null
+}) {
+  if (progress !== null) return <VideoPreview canvas={progress.canvas} />
+  return image && <img src={svgToDataUrl(image.svg)} alt={t('Export preview')} />
 }
 
 /** Shows the video frame that is being encoded. */

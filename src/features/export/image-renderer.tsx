@@ -21,6 +21,7 @@ import { PointingMarks } from '#ui/pictures/ring/drawing/PointingMarks.tsx'
 import { RingDrawing } from '#ui/pictures/ring/drawing/RingDrawing.tsx'
 import { buildRingScene } from '#ui/pictures/ring/scene/ring-scene.ts'
 import type { RingScene } from '#ui/pictures/ring/scene/shapes.ts'
+import { addOffscreenContainer, type ExportImageTheme } from '#ui/sharing/svg-export/offscreen.ts'
 import { serializeSvgElement } from '#ui/sharing/svg-export/serialize-svg.ts'
 import { rasterizeToPng, type SvgImage, toSvgImage } from '#ui/sharing/svg-export/svg-image.ts'
 import {
@@ -31,15 +32,10 @@ import {
 } from './caption-band.ts'
 import type { Tile, TiledImage } from './draw-frames.ts'
 import '#ui/pictures/ring/drawing/highlights.css'
-import '#ui/sharing/svg-export/offscreen.css'
 
 /** The views that an exported image can include, in layout order. */
 export const EXPORT_IMAGE_SECTIONS = ['ring', 'logs'] as const
 export type ExportImageSection = (typeof EXPORT_IMAGE_SECTIONS)[number]
-/** Color themes for export. `black` is for print and uses shapes and labels in place of colors. */
-export const EXPORT_IMAGE_THEMES = ['light', 'dark', 'black'] as const
-/** The color theme of an exported image or video. */
-export type ExportImageTheme = (typeof EXPORT_IMAGE_THEMES)[number]
 
 /** The log entries that a frame must include to be exported: those at the newest 48 indexes. */
 export const EXPORT_LOG_WINDOW: LogWindow = { first: 'head', columns: 48 }
@@ -104,7 +100,7 @@ interface ImageExtras {
  */
 export class ImageRenderer {
   private readonly run: Run
-  private readonly container = document.createElement('div')
+  private readonly container: HTMLElement
   private readonly root: Root
   /** Records what React changes in the container. Each render takes the records before the callback could get them. */
   private readonly observer = new MutationObserver(() => undefined)
@@ -113,11 +109,7 @@ export class ImageRenderer {
 
   constructor(run: Run, theme: ExportImageTheme) {
     this.run = run
-    this.container.className = 'export-offscreen'
-    this.container.dataset['theme'] = theme
-    this.container.inert = true
-    this.container.translate = false
-    document.body.append(this.container)
+    this.container = addOffscreenContainer(theme)
     this.root = createRoot(this.container)
     this.observer.observe(this.container, {
       subtree: true,

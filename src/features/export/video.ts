@@ -8,13 +8,13 @@ import { fetchMoment } from '#engine/client/run/fetch-moment.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import type { Box } from '#ui/pictures/common/geometry.ts'
+import type { ExportImageTheme } from '#ui/sharing/svg-export/offscreen.ts'
 import { CAPTION_BAND_HEIGHT_PX, getExportCaption } from './caption-band.ts'
 import { drawFrames, type TiledImage } from './draw-frames.ts'
 import { createGifWriter } from './gif-frame.ts'
 import {
   EXPORT_LOG_WINDOW,
   type ExportImageSection,
-  type ExportImageTheme,
   ImageRenderer,
   layOutExportImage,
 } from './image-renderer.tsx'

@@ -11,6 +11,7 @@ import {
   formatSvgStroke,
   rounded,
 } from './svg-attributes.ts'
+import type { MeasureText } from './wrap-text.ts'
 
 interface SvgTextOptions extends FontStyle {
   readonly text: string
@@ -71,11 +72,21 @@ function renderTextElement({ text, x, y, anchor, ...font }: SvgTextOptions, pain
 }
 
 /** Returns the width of a line of text in pixels. */
-export function measureTextWidth(text: string, { weight, size, family }: FontStyle): number {
+function measureTextWidth(text: string, { weight, size, family }: FontStyle): number {
   const context = getMeasureContext()
   context.font = `${weight} ${size}px ${family}`
   return context.measureText(text).width
 }
+
+/** Returns a weight that has outlines, so that a text is measured as it is drawn. */
+export const getTextWeight = (isBold: boolean): number => FACE_WEIGHTS.Inter[isBold ? 'bold' : 'regular']
+
+/** Returns the function with which `wrapText` measures text in a font family. */
+export const measureTextInEms =
+  (family: string): MeasureText =>
+  (text, isBold) =>
+    measureTextWidth(text, { family, weight: getTextWeight(isBold), size: MEASURED_SIZE_PX }) /
+    MEASURED_SIZE_PX
 
 /** CSS font properties. `size` is in pixels. */
 interface FontStyle {

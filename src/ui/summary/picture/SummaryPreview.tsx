@@ -1,12 +1,10 @@
-import type { RunSummary } from '#narrator/summary/summary.ts'
+import { t } from '#core/i18n/translate.ts'
+import { svgToDataUrl } from '../../sharing/svg-export/svg-image.ts'
+import { useSummaryImage } from './summary-image.tsx'
+import type { SheetContents } from './summary-sheet.ts'
 
-/** Shows a summary as it is exported. */
-export function SummaryPreview({
-  title,
-}: {
-  readonly summary: RunSummary
-  readonly title: string
-  readonly note: string
-}) {
-  return <img alt={title} />
+/** Shows a summary as it is exported in light colors, or nothing until that has been rendered. */
+export function SummaryPreview(contents: SheetContents) {
+  const { image } = useSummaryImage(contents, 'light')
+  return image && <img src={svgToDataUrl(image.svg)} alt={t('Preview of the summary')} />
 }

@@ -43,7 +43,7 @@ export function buildPanelScene(
   const sides =
     walls.length === 0
       ? []
-      : [t('The network is partitioned: {groups}', { groups: formatPartitionGroups(panel.sides) })]
+      : [t('The network splits: {groups}', { groups: formatPartitionGroups(panel.sides) })]
   const scene = combineScenes(
     { shapes: [...buildHeader(panel, layout), ...walls], description: sides },
     ...rows.map(({ server, band }) => ({
