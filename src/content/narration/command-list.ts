@@ -15,7 +15,7 @@ export interface LoggedCommand extends EntryId {
 }
 
 /** The most commands that a sentence names. */
-const MAX_LISTED_COMMANDS = 5
+export const MAX_LISTED_COMMANDS = 5
 
 /**
  * Formats commands as `x←1, y←2 and x←3 (twice)`. A long list is shortened to `x←7, …, y←30 (24 commands)`. A count

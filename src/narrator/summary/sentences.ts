@@ -1,7 +1,7 @@
 // Every sentence of a summary. Each is a claim: an ID, which selects an oracle in `testing`, and raw values. A claim in
 // a panel is about that panel's part of the run. "Reach" means over working links, between running servers.
 
-import { formatCommandList } from '#content/narration/command-list.ts'
+import { formatCommandList, MAX_LISTED_COMMANDS } from '#content/narration/command-list.ts'
 import { formatClaimParts, formatVoteTallies } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { formatLinkList, type Links } from '#content/narration/link-list.ts'
@@ -69,12 +69,17 @@ type Entries = { readonly entries: readonly NamedEntry[] }
 type Commands = { readonly commands: readonly NamedCommand[] }
 type Count = { readonly count: number }
 
-function formatEntries(entries: readonly NamedEntry[]): string {
+function formatEntries(entries: readonly NamedEntry[], startsSentence = false): string {
+  // A shortened list has its count in parentheses, so its ends go without theirs.
+  const isShortened = entries.length > MAX_LISTED_COMMANDS
   return formatCommandList(
-    entries.map(({ command, index, term, isAmbiguous }) => {
-      if (isKeyValueCommand(command)) return { command, index, term, isAmbiguous }
-      if (command.kind === 'Configuration') return t('configuration entry {index}', { index })
-      return t('“{command}”', { command: formatEntryPayload(command) })
+    entries.map(({ command, index, term, isAmbiguous }, i) => {
+      if (isKeyValueCommand(command))
+        return { command, index, term, isAmbiguous: isAmbiguous && !isShortened }
+      if (command.kind !== 'Configuration') return t('“{command}”', { command: formatEntryPayload(command) })
+      return startsSentence && i === 0
+        ? t('Configuration entry {index}', { index })
+        : t('configuration entry {index}', { index })
     }),
   )
 }
@@ -87,7 +92,11 @@ const nameVictory = (victory: Victory) => ({
   voters: formatNodeList(victory.voters),
   voterCount: victory.voters.length,
 })
-const nameEntries = ({ entries }: Entries) => ({ entries: formatEntries(entries), length: entries.length })
+const nameEntries = ({ entries }: Entries) => ({
+  entries: formatEntries(entries),
+  subject: formatEntries(entries, true),
+  length: entries.length,
+})
 const nameCommands = ({ commands }: Commands) => ({
   commands: formatCommandList(
     commands.map(({ command, isRepeat }) =>
@@ -118,6 +127,8 @@ const ELECTIONS = {
       '{voterCount, plural, =0 {{server} wins term {term} with its own vote.} one {{voters} votes for {server}, which wins term {term}.} other {{voters} vote for {server}, which wins term {term}.}}',
       nameVictory(victory),
     ),
+  winsTerm: (values: Server & InTerm) =>
+    tSentence('{server} wins term {term}.', { ...nameServer(values), term: values.term }),
   /** The `servers` refuse it in that term, because of its log. */
   winsDespiteRefusal: (values: Victory & Servers) =>
     tSentence(
@@ -126,13 +137,7 @@ const ELECTIONS = {
     ),
   /** When each of the `servers` votes for it, the voter's last entry is of an earlier term, and is not in its log. */
   winsByLastTerm: (values: Server & InTerm & Servers) =>
-    tSentence(
-      '{server} wins, since its log ends in a later term than {servers} {count, plural, one {has} other {have}}.',
-      {
-        ...nameServer(values),
-        ...nameServers(values),
-      },
-    ),
+    tSentence('{server} wins, since its log ends in a later term.', nameServer(values)),
   /** These are all the victories in the part, apart from the one that the heading names. */
   leadEarlier: ({ leaders }: { readonly leaders: readonly (Server & InTerm)[] }) =>
     tSentence(
@@ -220,29 +225,29 @@ const WRITES = {
     // With `isHeld`, a leader of a later term has counted that majority (§5.4.2).
     values.isHeld
       ? tSentence(
-          '{entries} {length, plural, one {reaches a majority, but <b>is not committed</b>: it is} other {reach a majority, but <b>are not committed</b>: they are}} from an earlier term.',
+          '{subject} {length, plural, one {reaches a majority, but <b>is not committed</b>: it is} other {reach a majority, but <b>are not committed</b>: they are}} from an earlier term.',
           nameEntries(values),
         )
       : tSentence(
-          '{entries} {length, plural, one {reaches a majority, but is} other {reach a majority, but are}} not committed.',
+          '{subject} {length, plural, one {reaches a majority, but is} other {reach a majority, but are}} not committed.',
           nameEntries(values),
         ),
   /** The entries are appended or copied in the part, and are not committed by its end. */
   uncommitted: (values: Entries) =>
-    tSentence('{entries} {length, plural, one {is} other {are}} not committed.', nameEntries(values)),
+    tSentence('{subject} {length, plural, one {is} other {are}} not committed.', nameEntries(values)),
   /** The entries are first committed in the part. */
   committed: (values: Entries) =>
-    tSentence('{entries} {length, plural, one {is} other {are}} committed.', nameEntries(values)),
+    tSentence('{subject} {length, plural, one {is} other {are}} committed.', nameEntries(values)),
   /** Likewise, and `servers` are all that have had them by the part's end. */
   committedOn: (values: Entries & Servers) =>
     tSentence(
-      '{entries} {length, plural, one {reaches {servers}, and is} other {reach {servers}, and are}} committed.',
+      '{subject} {length, plural, one {reaches {servers}, and is} other {reach {servers}, and are}} committed.',
       { ...nameEntries(values), ...nameServers(values) },
     ),
   /** Likewise, and the `earlier` entries of older terms are first committed in the same event as one of them. */
   committedWith: (values: Entries & { readonly earlier: readonly NamedEntry[] }) =>
     tSentence(
-      '{entries} {length, plural, one {is committed, and with it} other {are committed, and with them}} {earlier}.',
+      '{subject} {length, plural, one {is committed, and with it} other {are committed, and with them}} {earlier}.',
       { ...nameEntries(values), earlier: formatEntries(values.earlier) },
     ),
   /** The last configuration that is first committed in the part, if it is not a joint one. */
@@ -255,10 +260,16 @@ const WRITES = {
         learnerCount: values.learners.length,
       },
     ),
+  /** Likewise, if it is a joint one, from the voters `servers` to `next`. */
+  jointConsensus: (values: Servers & { readonly next: readonly ServerId[] }) =>
+    tSentence('Joint consensus is committed: decisions need a majority of {servers}, and one of {next}.', {
+      servers: formatNodeList(values.servers),
+      next: formatNodeList(values.next),
+    }),
   /** A leader's request removes each entry from the logs of exactly these `servers`, or of some if none are given. */
   erased: (values: Entries & Servers) =>
     tSentence(
-      '{count, plural, =0 {<b>Copies of {entries} are erased.</b>} other {<b>{entries} {length, plural, one {is} other {are}} erased</b> on {servers}.}}',
+      '{count, plural, =0 {<b>Copies of {entries} are erased.</b>} other {<b>{subject} {length, plural, one {is} other {are}} erased</b> on {servers}.}}',
       { ...nameEntries(values), ...nameServers(values) },
     ),
   /** Likewise, but by a crash, a disk's failure, an edit or a forced configuration. */
@@ -327,7 +338,7 @@ const FAULTS = {
         )
       : tSentence('The network splits: {groups}.', { groups: formatPartitionGroups(sides) })
   },
-  /** A change of the links leaves exactly these cut, without a partition. */
+  /** A change of the links leaves exactly these cut, and no new partition. */
   cutLinks: ({ links }: { readonly links: Links }) =>
     tSentence('The network is cut at {links}.', { links: formatLinkList(links) }),
   /** A change of the links leaves none cut. */
@@ -422,7 +433,7 @@ const OUTCOMES = {
   /** These writes have no result, and a committed entry. */
   areCommittedUnanswered: (values: Commands) =>
     tSentence(
-      '{commands} {length, plural, one {is} other {are}} committed, but {length, plural, one {was} other {were}} not acknowledged.',
+      '{commands} {length, plural, one {is} other {are}} committed, but {length, plural, one {has} other {have}} not been acknowledged.',
       nameCommands(values),
     ),
   /** These writes have no result. They have had entries, which the committed log all rules out. */

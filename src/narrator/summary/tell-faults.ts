@@ -1,0 +1,60 @@
+// The faults and repairs in a part of a run, the mistakes of a bug, and what was violated.
+
+import { groups } from 'd3-array'
+import { combineFaults } from './faults.ts'
+import { AT_END, type Line, line, type PartView } from './line.ts'
+import { listFacts, within } from './parts.ts'
+
+/** A part with more faults and repairs than `all` tells only the `last` few, and counts the others. */
+const MAX_FAULTS = { all: 4, last: 2 } as const
+
+/** Lists what could be said of a part's faults. */
+export function tellFaults(view: PartView): Line[] {
+  const { account, part, facts } = view
+  const combined: (typeof account.faults)[number][] = []
+  for (const fault of within(account.faults, part)) {
+    const last = combined.at(-1)
+    const claim = last?.at === fault.at ? combineFaults(last.claim, fault.claim) : null
+    if (claim === null) combined.push(fault)
+    else combined[combined.length - 1] = { ...fault, claim }
+  }
+  const told = combined.length > MAX_FAULTS.all ? combined.slice(-MAX_FAULTS.last) : combined
+  const omittedCount = combined.length - told.length
+  const mistakes = groups(listFacts(facts, 'BugTriggered'), ({ bug }) => bug).flatMap(([, all]) =>
+    all.slice(-1),
+  )
+  const violations = groups(
+    account.violations.filter(({ after }) => after.eventCount === part.to.eventCount),
+    ({ kind }) => kind,
+  ).flatMap(([, all]) => all.slice(0, 1))
+  const halt = facts.find(({ fact }) => fact === account.world.halted?.fact)
+  return [
+    ...told.map(({ event, claim }) => line('needed', event, claim)),
+    ...tellMessageFaults(view),
+    ...mistakes.map(({ event, server, bug }) => line('major', event, { id: 'makesMistake', server, bug })),
+    ...violations.map(({ after: _, ...violation }) =>
+      line('needed', part.to.eventCount, { id: 'violates', violation }),
+    ),
+    ...(halt ? [line('needed', part.to.eventCount, { id: 'reports', fact: halt.fact })] : []),
+    ...(omittedCount > 0 ? [line('needed', AT_END, { id: 'omitsFaults', count: omittedCount })] : []),
+  ]
+}
+
+/** Tells what the user did to messages, if that is only one kind of thing. */
+function tellMessageFaults({ facts }: PartView): Line[] {
+  const drops = groups(listFacts(facts, 'MessageLost'), ({ from, message }) => `${from} ${message}`)
+  const others = facts.filter(
+    ({ fact }) => fact.kind === 'MessageDelayed' || fact.kind === 'MessageDuplicated',
+  )
+  const lines = drops.slice(-1).map(([, all]) => {
+    const { event, from, message } = all[0] as (typeof all)[number]
+    const to = [...new Set(all.map((drop) => drop.to))].sort((a, b) => a - b)
+    // The sentence on how far an entry got says more than one on the requests that carried it.
+    const weight = message === 'AppendEntries' ? 'filler' : 'major'
+    return line(weight, event, { id: 'drop', message, from, to, count: all.length })
+  })
+  return [
+    ...lines,
+    ...others.slice(-1).map(({ event, fact }) => line('minor', event, { id: 'reports', fact })),
+  ]
+}
