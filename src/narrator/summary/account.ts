@@ -35,7 +35,7 @@ export interface Campaign {
 /** A refused vote or pre-vote. `entry` is the voter's last, if the refusal is for a log that lacks it. */
 export interface Refusal extends Vote {
   readonly term: Term
-  readonly why: 'LogBehind' | 'HearsLeader'
+  readonly why: 'LogBehind' | 'HearsLeader' | 'AlreadyVoted'
   readonly isPreVote: boolean
   readonly entry: LogEntry | null
 }
@@ -222,7 +222,10 @@ export class Account implements SimulationObserver {
 
   private noteRefusal(fact: FactOfKind<'VoteRefused' | 'PreVoteRefused'>): void {
     const { server: voter, candidate, term, why } = fact
-    if (why.kind !== 'LogBehind' && why.kind !== 'HearsLeader') return
+    const isPreVote = fact.kind === 'PreVoteRefused'
+    const isRival = why.kind === 'AlreadyVoted' && (why.votedFor === voter || isPreVote)
+    if (isRival || (why.kind !== 'LogBehind' && why.kind !== 'HearsLeader' && why.kind !== 'AlreadyVoted'))
+      return
     const { log } = this.serverOf(voter)
     const last = why.kind === 'LogBehind' ? why.voterLast : null
     const isLacked =
@@ -230,7 +233,6 @@ export class Account implements SimulationObserver {
       findTermAt(log, last.index) !== null &&
       !logHasEntry(this.serverOf(candidate).log, last)
     const entry = isLacked ? entryAt(log, last.index) : null
-    const isPreVote = fact.kind === 'PreVoteRefused'
     this.refusals.push({ event: this.world.event, voter, candidate, term, why: why.kind, isPreVote, entry })
   }
 }

@@ -51,10 +51,13 @@ export function listFaults(before: Condition, after: Condition, facts: readonly 
   }
   if (dequal(before.cuts, after.cuts)) return claims
   if (after.cuts.length === 0) return [...claims, { id: 'heal' }]
+  const isRearranged = before.cuts.length > 0
   const isPartition = after.sides.length > 0 && !dequal(before.sides, after.sides)
   return [
     ...claims,
-    isPartition ? { id: 'partition', sides: after.sides } : { id: 'cutLinks', links: after.cuts },
+    isPartition
+      ? { id: 'partition', sides: after.sides, isRearranged }
+      : { id: 'cutLinks', links: after.cuts, isRearranged },
   ]
 }
 
@@ -62,6 +65,8 @@ export function listFaults(before: Condition, after: Condition, facts: readonly 
 export function combineFaults(first: SummaryClaim, second: SummaryClaim): SummaryClaim | null {
   if (first.id === second.id && 'servers' in first && 'servers' in second)
     return { ...second, servers: [...first.servers, ...second.servers].sort((a, b) => a - b) }
-  const isOfLinks = ({ id }: SummaryClaim) => id === 'heal' || id === 'partition' || id === 'cutLinks'
-  return isOfLinks(first) && isOfLinks(second) ? second : null
+  if (second.id === 'heal' && 'isRearranged' in first) return second
+  if (first.id === 'heal' && 'isRearranged' in second) return { ...second, isRearranged: true }
+  if (!('isRearranged' in first && 'isRearranged' in second)) return null
+  return { ...second, isRearranged: first.isRearranged }
 }

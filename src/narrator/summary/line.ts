@@ -72,6 +72,9 @@ const WORDS: Partial<Record<SummaryClaimId, number>> = {
   makesMistake: 9,
   campaignInVain: 8,
   omitsFaults: 8,
+  lacksMajority: 8,
+  partition: 2,
+  refusedForVote: 8,
   reports: 8,
 }
 const USUAL_WORDS = 5

@@ -170,6 +170,12 @@ const ELECTIONS = {
       '{servers} {count, plural, one {still has a leader, and refuses} other {still have a leader, and refuse}} {server}.',
       { ...nameServer(values), ...nameServers(values) },
     ),
+  /** The `servers` refuse it in `term`, because they have voted for a third server. */
+  refusedForVote: (values: Server & Servers & InTerm) =>
+    tSentence(
+      '{servers} {count, plural, one {has already voted in term {term}, and refuses} other {have already voted in term {term}, and refuse}} {server}.',
+      { ...nameServer(values), ...nameServers(values), term: values.term },
+    ),
   splitVote: (values: InTerm & { readonly tallies: readonly { candidate: ServerId; votes: number }[] }) =>
     tSentence('{servers} split the votes of term {term}, {tallies}.', {
       term: values.term,
@@ -328,19 +334,23 @@ const FAULTS = {
     tSentence('{servers} {count, plural, one {is} other {are}} paused.', nameServers(values)),
   resume: (values: Servers) =>
     tSentence('{servers} {count, plural, one {resumes} other {resume}}.', nameServers(values)),
-  /** A change of the links leaves these sides. */
-  partition: ({ sides }: { readonly sides: Sides }) => {
+  /** A change of the links leaves these sides. With `isRearranged`, links were cut before. */
+  partition: ({ sides, isRearranged }: { readonly sides: Sides; readonly isRearranged: boolean }) => {
+    const groups = formatPartitionGroups(sides)
+    if (isRearranged) return tSentence('The sides are now {groups}.', { groups })
     const [smaller = []] = sides.toSorted((a, b) => a.length - b.length)
     return sides.length === 2 && smaller.length !== sides.flat().length / 2
       ? tSentence(
           '{servers} {count, plural, one {is} other {are}} cut off.',
           nameServers({ servers: smaller }),
         )
-      : tSentence('The network splits: {groups}.', { groups: formatPartitionGroups(sides) })
+      : tSentence('The network splits: {groups}.', { groups })
   },
-  /** A change of the links leaves exactly these cut, and no new partition. */
-  cutLinks: ({ links }: { readonly links: Links }) =>
-    tSentence('The network is cut at {links}.', { links: formatLinkList(links) }),
+  /** A change of the links leaves exactly these cut, and no new partition. With `isRearranged`, likewise. */
+  cutLinks: ({ links, isRearranged }: { readonly links: Links; readonly isRearranged: boolean }) =>
+    isRearranged
+      ? tSentence('The network is now cut only at {links}.', { links: formatLinkList(links) })
+      : tSentence('The network is cut at {links}.', { links: formatLinkList(links) }),
   /** A change of the links leaves none cut. */
   heal: () => tSentence('The network heals.'),
   /** The user drops `count` messages of this kind from one sender. */
@@ -375,7 +385,8 @@ const STATES = {
       { ...nameServer(values), term: values.term, isCutOff: values.isCutOff },
     ),
   /** It is running as leader. */
-  lacksMajority: (values: Server) => tSentence('{server} cannot reach a majority.', nameServer(values)),
+  lacksMajority: (values: Server) =>
+    tSentence('{server} still leads, but cannot reach a majority.', nameServer(values)),
   /** No running server can reach a majority of the voters that it knows. */
   noMajority: () => tSentence('No majority is left in contact.'),
   /** The running leader has these committed entries of earlier terms, above its commitIndex. */

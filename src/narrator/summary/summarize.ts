@@ -57,7 +57,8 @@ export function* summarizeRun(setup: SimulationConfig, end: RunPosition): Genera
 function buildPanel(view: PartView): SummaryPanel {
   const { account, part } = view
   const title = chooseHeading(view)
-  const lines = [...tellElections(view, title.heading), ...tellWrites(view), ...tellFaults(view)]
+  // Within one event, the fault comes before its effects.
+  const lines = [...tellFaults(view), ...tellElections(view, title.heading), ...tellWrites(view)]
   if (part.count > 1) lines.push(line('needed', AT_END, { id: 'merges', count: part.count }))
   const logs = buildPanelLogs(view)
   if (within(account.lives.changes, part).length === 0) {

@@ -2,8 +2,9 @@
 
 import { greatest, groups, least } from 'd3-array'
 import { canElectLeader, canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import type { Term } from '#core/base/ids.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { Dated } from './account.ts'
+import type { Dated, Refusal } from './account.ts'
 import { AT_END, type Line, line, type PartView, sortIds } from './line.ts'
 import { isOfElections, listFacts, within } from './parts.ts'
 import type { SummaryClaim } from './sentences.ts'
@@ -97,7 +98,36 @@ function tellVictory({ account, part }: PartView, victory: Victory, followsOther
   return isPreceded ? line('needed', event, { id: 'winsTerm', server, term }) : []
 }
 
-function tellDefeats({ account, part, facts, winners, name }: PartView): Line[] {
+/** Tells why candidates that did not win were refused. One reason is enough, unless there is room. */
+function tellRefusals(
+  { account, name }: PartView,
+  refusals: readonly Dated<Refusal>[],
+  splitTerm?: Term,
+): Line[] {
+  const [forVote, forOthers] = [
+    refusals.filter(({ why, term }) => why === 'AlreadyVoted' && term !== splitTerm),
+    refusals.filter(({ why }) => why !== 'AlreadyVoted'),
+  ]
+  const alike = [
+    ...groups(forOthers, ({ candidate, why }) => `${candidate} ${why}`),
+    ...groups(forVote, ({ candidate, term }) => `${candidate} ${term}`).slice(-1),
+  ]
+  return alike.map(([, all], i) => {
+    const { candidate: server, why, term, event, entry } = all[0] as Dated<Refusal>
+    const servers = sortIds(all.map(({ voter }) => voter))
+    if (why === 'AlreadyVoted') {
+      const weight = isOfElections(account) ? 'major' : 'filler'
+      return line(weight, event, { id: 'refusedForVote', server, servers, term })
+    }
+    const weight = i === 0 ? 'major' : 'filler'
+    if (why === 'HearsLeader') return line(weight, event, { id: 'refusedForLeader', server, servers })
+    const [lacked = null] = entry && entry.command.kind !== 'NoOp' ? name([account.lives.lifeOf(entry)]) : []
+    return line(weight, event, { id: 'refusedForLog', server, servers, entry: lacked })
+  })
+}
+
+function tellDefeats(view: PartView): Line[] {
+  const { account, part, facts, winners } = view
   const lines: Line[] = []
   const split = listFacts(facts, 'VoteSplit').at(-1)
   if (split)
@@ -106,17 +136,7 @@ function tellDefeats({ account, part, facts, winners, name }: PartView): Line[] 
   const refusals = within(account.refusals, part).filter(
     ({ candidate, term }) => !winners.get(term)?.includes(candidate),
   )
-  const refused = groups(refusals, ({ candidate, why }) => `${candidate} ${why}`)
-  for (const [i, [, all]] of refused.entries()) {
-    const { candidate: server, why, event, entry } = all[0] as (typeof all)[number]
-    const servers = sortIds(all.map(({ voter }) => voter))
-    const [lacked = null] = entry && entry.command.kind !== 'NoOp' ? name([account.lives.lifeOf(entry)]) : []
-    const claim: SummaryClaim =
-      why === 'LogBehind'
-        ? { id: 'refusedForLog', server, servers, entry: lacked }
-        : { id: 'refusedForLeader', server, servers }
-    lines.push(line(i === 0 ? 'major' : 'filler', event, claim))
-  }
+  lines.push(...tellRefusals(view, refusals, split?.term))
 
   const campaigns = within(account.campaigns, part)
   const failed = campaigns.filter(({ term }) => !winners.has(term) && term !== split?.term)
@@ -126,7 +146,10 @@ function tellDefeats({ account, part, facts, winners, name }: PartView): Line[] 
     const servers = sortIds(failed.map(({ server }) => server))
     const isRepeated = failed.some((campaign) => campaign.term !== term)
     const isCutOff = failed.every((campaign) => campaign.isCutOff)
-    const isToldByRefusal = servers.length === 1 && refusals[0]?.candidate === servers[0] && !isRepeated
+    const isToldByRefusal =
+      servers.length === 1 &&
+      !isRepeated &&
+      refusals.some(({ candidate, why }) => candidate === servers[0] && why !== 'AlreadyVoted')
     const claim = { id: 'campaignInVain', servers, term, isRepeated, isCutOff } as const
     lines.push(line(isToldByRefusal ? 'filler' : 'major', (failed[0] ?? highest).event, claim))
   }
@@ -171,7 +194,14 @@ function tellLeadersAtEnd({ account, part, cluster, isLast }: PartView): Line[] 
     const isCutOff = !canServerReachQuorum(cluster, leader)
     if (victories.some((victory) => victory.term > term))
       return [line(isLast ? 'needed' : 'minor', AT_END, { id: 'stillActsAsLeader', server, term, isCutOff })]
-    return isCutOff ? [line(isLast ? 'major' : 'minor', AT_END, { id: 'lacksMajority', server })] : []
+    return isCutOff
+      ? [
+          line(isLast || leader.lastIndex > leader.commitIndex ? 'major' : 'filler', AT_END, {
+            id: 'lacksMajority',
+            server,
+          }),
+        ]
+      : []
   })
   if (lines.length === 0 && isLast && !canElectLeader(cluster))
     return [line('major', AT_END, { id: 'noMajority' })]

@@ -1,12 +1,13 @@
 // The faults and repairs in a part of a run, the mistakes of a bug, and what was violated.
 
 import { groups } from 'd3-array'
+import type { ServerId } from '#core/base/ids.ts'
 import { combineFaults } from './faults.ts'
 import { AT_END, type Line, line, type PartView } from './line.ts'
 import { listFacts, within } from './parts.ts'
 
 /** A part with more faults and repairs than `all` tells only the `last` few, and counts the others. */
-const MAX_FAULTS = { all: 4, last: 2 } as const
+const MAX_FAULTS = { all: 5, last: 3 } as const
 
 /** Lists what could be said of a part's faults. */
 export function tellFaults(view: PartView): Line[] {
@@ -31,7 +32,7 @@ export function tellFaults(view: PartView): Line[] {
   return [
     ...told.map(({ event, claim }) => line('needed', event, claim)),
     ...tellMessageFaults(view),
-    ...mistakes.map(({ event, server, bug }) => line('major', event, { id: 'makesMistake', server, bug })),
+    ...mistakes.map(({ event, server, bug }) => line('needed', event, { id: 'makesMistake', server, bug })),
     ...violations.map(({ after: _, ...violation }) =>
       line('needed', part.to.eventCount, { id: 'violates', violation }),
     ),
@@ -40,18 +41,29 @@ export function tellFaults(view: PartView): Line[] {
   ]
 }
 
-/** Tells what the user did to messages, if that is only one kind of thing. */
-function tellMessageFaults({ facts }: PartView): Line[] {
-  const drops = groups(listFacts(facts, 'MessageLost'), ({ from, message }) => `${from} ${message}`)
+/** Tells the last kind of message that the user dropped, and the last delay or duplicate. */
+function tellMessageFaults({ account, part, facts }: PartView): Line[] {
+  // What a leader sent just before it crashed is told by how far its entries got.
+  const crashes = within(account.faults, part).flatMap(({ claim }) =>
+    claim.id === 'crash' ? claim.servers : [],
+  )
+  const lost = listFacts(facts, 'MessageLost').filter(
+    ({ from, message }) => message !== 'AppendEntries' || !crashes.includes(from as ServerId),
+  )
+  const drops = groups(lost, ({ from, message }) => `${from} ${message}`)
   const others = facts.filter(
     ({ fact }) => fact.kind === 'MessageDelayed' || fact.kind === 'MessageDuplicated',
   )
   const lines = drops.slice(-1).map(([, all]) => {
     const { event, from, message } = all[0] as (typeof all)[number]
     const to = [...new Set(all.map((drop) => drop.to))].sort((a, b) => a - b)
-    // The sentence on how far an entry got says more than one on the requests that carried it.
-    const weight = message === 'AppendEntries' ? 'filler' : 'major'
-    return line(weight, event, { id: 'drop', message, from, to, count: all.length })
+    return line(message === 'AppendEntries' ? 'minor' : 'major', event, {
+      id: 'drop',
+      message,
+      from,
+      to,
+      count: all.length,
+    })
   })
   return [
     ...lines,

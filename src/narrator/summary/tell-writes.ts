@@ -1,6 +1,6 @@
 // How far each entry got in a part of a run, and what was committed or erased.
 
-import { greatest, groups, max } from 'd3-array'
+import { bisectRight, greatest, groups, max, sort } from 'd3-array'
 import { findLeaderHost } from '#analysis/queries/world.ts'
 import { logIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
@@ -32,7 +32,7 @@ export function tellWrites(view: PartView): Line[] {
     ...tellRemovals(view, 'erased', ofKind('erased')),
     ...tellRemovals(view, 'lost', ofKind('lost')),
     ...tellUncommitted(view, added),
-    ...tellCommits(view, ofKind('committed')),
+    ...divideCommits(view, ofKind('committed')).flatMap((commits) => tellCommits(view, commits)),
     ...tellMembers(ofKind('committed')),
     ...tellCatchingUp(view, added),
     ...tellAnswers(view),
@@ -77,6 +77,16 @@ function tellUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
     const lives = listLives(changes)
     return line('needed', lastEventOf(changes), { ...classify(lives[0] as EntryLife), entries: name(lives) })
   })
+}
+
+/** Divides commits at the faults, victories and answers between them, whose order matters, if that leaves few. */
+function divideCommits({ account, part, facts }: PartView, commits: readonly LogChange[]): LogChange[][] {
+  const answers = listFacts(facts, 'ClientAnswered').filter(({ client }) => client === MANUAL_CLIENT_ID)
+  const others = [...within(account.faults, part), ...listFacts(facts, 'BecameLeader'), ...answers]
+  const events = sort(others.map(({ event }) => event))
+  const divided = groups(commits, ({ event }) => bisectRight(events, event)).map(([, own]) => own)
+  const told = divided.filter((own) => own.some(({ life }) => isWrite(life)))
+  return told.length > MAX_GROUPS + 1 ? [[...commits]] : told
 }
 
 function tellCommits(view: PartView, commits: readonly LogChange[]): Line[] {
@@ -168,7 +178,7 @@ function tellAnswers({ facts }: PartView): Line[] {
 
 /** Explains why the last panel's leader has not applied entries that are committed (§5.4.2). */
 function tellWaitForOwnEntry({ account, part, world, isLast, name }: PartView): Line[] {
-  const leader = isLast ? findLeaderHost(world.hosts)?.server : undefined
+  const leader = isLast && account.violations.length === 0 ? findLeaderHost(world.hosts)?.server : undefined
   if (leader === undefined) return []
   const { id: server, log, commitIndex, currentTerm: term } = leader
   const lives = entriesBetween(log, logIndex(commitIndex + 1), logIndex(log.length))
