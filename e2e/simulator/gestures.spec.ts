@@ -418,7 +418,7 @@ test.describe('on a phone', () => {
     await expect(back).toBeInViewport()
     await reloadApp(page)
     await click(back)
-    await expect(page.getByRole('button', { name: 'Step through' })).toBeVisible()
+    await expect(page.getByRole('button', { name: 'Summary', exact: true })).toBeVisible()
     await expect(sides(page)).toHaveCount(0)
     await click(undoButton(page))
     await expect(sides(page)).toHaveCount(2)

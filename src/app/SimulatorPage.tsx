@@ -21,6 +21,7 @@ import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
 import { useIsSmallScreen, usePageTitle } from '#ui/components/hooks/browser.ts'
 import { RunContext, useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useIsAwayFromSummary } from '#ui/components/hooks/use-away-from-summary.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
@@ -59,7 +60,10 @@ export function SimulatorPage() {
   const run = useRun()
   const link = useStore(getLinkIntroductionStore(run))
   const hasWayBack = useRunState(() => hasLeftSharedRun(run) || findWayToOwnVersion(run) !== null)
-  const walkthroughButtons = (link.walkthroughEnd !== null || hasWayBack) && <WalkthroughButtons />
+  const isAwayFromSummary = useIsAwayFromSummary()
+  const walkthroughButtons = (link.walkthroughEnd !== null || hasWayBack || isAwayFromSummary) && (
+    <WalkthroughButtons />
+  )
   // On a small screen, the debugger pushes the caption out of sight.
   const hasDebugger = useStore(debuggerVisibilityStore, (visibility) => isDebuggerOpen(run, visibility))
   const hasButtonsOnTop = (useIsSmallScreen() && hasDebugger) || hasSteps
@@ -105,12 +109,14 @@ export function SimulatorPage() {
 function Actions({ hasSteps }: { hasSteps: boolean }) {
   const run = useRun()
   const hasWalkthrough = useRunState(() => findWalkthroughEnd(run) !== null)
-  const hasWayBack = useWayBack() !== null
+  const isAwayFromSummary = useIsAwayFromSummary()
+  const hasWayBack = useWayBack() !== null || isAwayFromSummary
   return (
     <ActionBar
       isSendPrimary={!hasSteps && !hasWalkthrough && !hasWayBack}
       moreItems={[
         { kind: 'separator' },
+        { kind: 'command', command: 'dialog.summary' },
         { kind: 'command', command: 'edit.board' },
         { kind: 'command', command: 'dialog.rules', label: t('Break a rule…') },
         { kind: 'command', command: 'whatIf.start', label: t('What if…') },

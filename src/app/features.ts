@@ -12,6 +12,7 @@ import { scenariosFeatureModule } from '#features/scenarios/feature.ts'
 import { settingsFeatureModule } from '#features/settings/feature.ts'
 import { shareFeatureModule } from '#features/share/feature.ts'
 import { slideExportFeatureModule } from '#features/slide-export/feature.ts'
+import { summaryFeatureModule } from '#features/summary/feature.ts'
 import { whatIfFeatureModule } from '#features/what-if/feature.ts'
 import { experimentsFeatureModule } from '#tools/experiments/feature.ts'
 import { logBoardFeatureModule } from '#tools/log-board/feature.ts'
@@ -25,6 +26,7 @@ export const APP_FEATURE_MODULES: readonly FeatureModule[] = [
   editStateFeatureModule,
   logBoardFeatureModule,
   whatIfFeatureModule,
+  summaryFeatureModule,
   clusterQuestionsFeatureModule,
   qrCodeFeatureModule,
   counterexampleFeatureModule,

@@ -45,6 +45,7 @@ import {
   restoreLinkIntroduction,
 } from '#services/sharing/open-link.ts'
 import { showAnswersOnOpening } from '#services/sharing/saved-answers.ts'
+import { keepWayBackToSummary } from '#services/summary/summary-history.ts'
 import { isPresenting, setToast, showToast, stopPresenting, uiStore } from '#services/ui-state/ui-store.ts'
 import { restoreFeatureView } from '#ui/components/extensions/registry.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
@@ -74,6 +75,7 @@ export async function openInitialScenario(
     showToast(t('Your previous scenario could not be reopened. Look for it under Scenarios.'), 'bad')
   } finally {
     resumeWaitingActions()
+    keepWayBackToSummary(run)
     // A new history entry has no scenario ID yet, so record whichever scenario is now open.
     if (scenarioId === null && !signal.aborted)
       replaceScenarioHistoryEntry(getOpenScenarioId(run), currentUrlFragment())

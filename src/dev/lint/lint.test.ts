@@ -85,7 +85,7 @@ describe('the import graph check', () => {
   })
 
   test('rejects exactly the imports of shipped code that break the order within ui', () => {
-    const groups = 'components caption controls pictures debugger workspace sharing lesson'.split(' ')
+    const groups = 'components caption controls pictures debugger workspace sharing summary lesson'.split(' ')
     const files: Files = {}
     const rejected: string[] = []
     for (const from of groups)

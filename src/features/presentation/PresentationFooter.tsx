@@ -6,7 +6,13 @@ import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
-import { useIsDetour, useLessonState, useStepIndex } from '#ui/components/hooks/use-lesson-state.ts'
+import { useIsAwayFromSummary } from '#ui/components/hooks/use-away-from-summary.ts'
+import {
+  useIsDetour,
+  useLessonState,
+  useShowsStep,
+  useStepIndex,
+} from '#ui/components/hooks/use-lesson-state.ts'
 import { useWayBack } from '#ui/components/hooks/use-way-back.ts'
 import { DropdownMenu } from '#ui/components/menu/DropdownMenu.tsx'
 import type { MenuItems } from '#ui/components/menu/menu-item.ts'
@@ -15,6 +21,7 @@ import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { ExitPresentationButton } from '#ui/lesson/present-mode/ExitPresentationButton.tsx'
+import { SummaryButton } from '#ui/workspace/SummaryButton.tsx'
 import { getPresentationNextLabel } from './control/navigation.ts'
 import { PlaybackButtons } from './control/PlaybackButtons.tsx'
 import { QuestionActions } from './control/QuestionActions.tsx'
@@ -75,6 +82,9 @@ function SlideActions({ endAction }: Pick<Props, 'endAction'>) {
   const isFinished = useLessonState((state) => state.isFinished)
   const isDetour = useIsDetour()
   const wayBack = useWayBack()
+  const [isAwayFromSummary, showsStep] = [useIsAwayFromSummary(), useShowsStep()]
+  // Away from the step, that button is in the slide's text.
+  if (isAwayFromSummary) return showsStep && <SummaryButton />
   if (isAtTitle) return <Button onClick={openSpeakerWindow}>{t('Open the speaker window')}</Button>
   const action = isDetour ? wayBack : endAction
   if (isDetour || isFinished) return action && <Button onClick={action.onSelect}>{action.label}</Button>
@@ -135,6 +145,7 @@ function ToolsMenu({ hasCluster }: Pick<Props, 'hasCluster'>) {
   )
   const items: MenuItems = [
     hasCluster && { kind: 'command', command: 'debugger.algorithm', showsShortcut: true },
+    hasCluster && { kind: 'command', command: 'dialog.summary' },
     hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },
     hasCluster && { kind: 'command', command: 'dialog.ask', showsShortcut: true },
     { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code'), showsShortcut: true },

@@ -8,6 +8,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { PanelErrorBoundary, ToastErrorBoundary } from '#ui/components/errors/boundaries.tsx'
 import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
+import { useIsAwayFromSummary } from '#ui/components/hooks/use-away-from-summary.ts'
 import {
   useCurrentStep,
   useIsDetour,
@@ -26,6 +27,7 @@ import { usePresentationZoom, usePresenterActivity } from '#ui/lesson/present-mo
 import { PresentationBlackout } from '#ui/lesson/present-mode/PresentationBlackout.tsx'
 import { usePointerTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
 import { MIN_PRESENTATION_FONT_SIZE_PX } from '#ui/pictures/ring/layout/ring-layout.ts'
+import { SummaryButton } from '#ui/workspace/SummaryButton.tsx'
 import { BackToSharedRunButton } from '#ui/workspace/WalkthroughButtons.tsx'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, returnToPresentation } from './control/navigation.ts'
@@ -128,6 +130,7 @@ function EventText() {
   const run = useRun()
   const isSuspended = useIsLessonSuspended()
   const [isDetour, wayBack] = [useIsDetour(), useWayBack()]
+  const isAwayFromSummary = useIsAwayFromSummary()
   const needsBanner = useRunState(({ frame, replayMismatchWarning }) => {
     const reasonForStop = frame?.end ?? frame?.violation ?? null
     return reasonForStop !== null || replayMismatchWarning !== null
@@ -140,7 +143,9 @@ function EventText() {
           <ViolationBanner />
         </ToastErrorBoundary>
       )}
-      {isSuspended ? (
+      {isAwayFromSummary ? (
+        <SummaryButton hotkey="Esc" />
+      ) : isSuspended ? (
         <Button hotkey="Esc" onClick={() => returnToPresentation(run)}>
           <CornerUpLeft aria-hidden="true" /> {(isDetour && wayBack?.label) || t('Back to the lecture')}
         </Button>

@@ -1,6 +1,7 @@
 import { createPresentationKeyBindings } from '#services/commands/command.ts'
 import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.ts'
 import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesson-state.ts'
+import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
@@ -51,7 +52,12 @@ export function usePresentationCommands({ hasCluster }: { hasCluster: boolean })
       { id: 'presentation.speakerWindow', run: openSpeakerWindow },
       ...(hasCluster && stepsBySingleEvents ? SINGLE_EVENT_BINDINGS : []),
       ...typedStepBindings,
-      // Escape first clears any selection or tool in the ring. With none, it returns to the slide.
+      // Escape first clears any selection or tool in the ring. With none, it returns to the summary or the slide.
+      {
+        id: 'page.cancel',
+        enabled: () => isAwayFromSummary(run) && !hasActiveRingToolOrSelection(run),
+        run: openSummary,
+      },
       {
         id: 'page.cancel',
         enabled: () => isAwayFromPresentation(run) && !hasActiveRingToolOrSelection(run),

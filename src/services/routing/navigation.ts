@@ -132,7 +132,7 @@ function noteEntryChange(): void {
 }
 
 /** Changes some fields of the current entry's state, and its URL if one is given. */
-function updateEntry(fields: object, href = readEntry().href): void {
+export function updateEntry(fields: object, href = readEntry().href): void {
   replaceEntry({ state: { ...readEntry().state, ...fields }, href })
   // `lastFragment` stays, because the `popstate` of a navigation just before may be yet to come.
   observer?.onEntryChange()

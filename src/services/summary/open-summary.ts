@@ -1,6 +1,7 @@
 // Where a run has a summary, and how it opens. The first screen needs only this much of it.
 
 import { createStore } from 'zustand/vanilla'
+import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario, ScenarioViewState } from '#core/scenario/scenario.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -33,13 +34,16 @@ export function openSummary(run: Run): void {
 }
 
 /** The summary that the user has last seen. */
-interface SeenSummary {
+export interface SeenSummary {
   readonly scenario: Scenario
   readonly end: StoredPosition
-  /** Where the user was before they played a part, or `null` if they have not left that place. */
-  readonly origin: ScenarioViewState | null
+  /** The result of `getSharedName` at the end. That function goes by the playhead, which a part moves. */
+  readonly suggestedName: string
+  /** Where the user was before they played a part, with the player's limit there, or `null` if they have not left. */
+  readonly origin: { readonly view: ScenarioViewState; readonly limit: Bookmark | null } | null
 }
 
+/** Returns the store behind `findSeenSummary`. */
 export const getSeenSummaryStore = memoizePerRun(() => createStore<SeenSummary | null>(() => null))
 
 /** Returns the summary that the user has last seen, unless the run has been edited since. An undo brings it back. */

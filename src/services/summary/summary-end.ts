@@ -1,8 +1,13 @@
+import { pickBookmark } from '#core/scenario/bookmark.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport } from '#engine/client/run/view-state.ts'
+import { cancelQueuedMoves } from '../actions/playback.ts'
 import { getLessonStore } from '../lesson-player/lesson-state.ts'
+import { stopAtSharedMoment } from '../sharing/link-introduction.ts'
 import { findWalkthroughEnd } from '../sharing/link-state.ts'
+import { getSharedName } from '../sharing/shared-name.ts'
+import { uiStore } from '../ui-state/ui-store.ts'
 import { findSeenSummary, getSeenSummaryStore } from './open-summary.ts'
 
 /**
@@ -19,12 +24,16 @@ export function findSummaryEnd(run: Run): StoredPosition {
 
 /** Notes that the user sees the summary up to `end`. */
 export function rememberSummary(run: Run, end: StoredPosition): void {
-  forgetSummaryOnLeaving(run)
+  watchSeenSummary(run)
   const { scenario } = run.state.getState()
-  getSeenSummaryStore(run).setState({ scenario, end, origin: findSeenSummary(run)?.origin ?? null })
+  const seen = findSeenSummary(run)
+  if (seen !== null && !isAfter(end, seen.end)) return
+  const suggestedName = getSharedName(run)
+  getSeenSummaryStore(run).setState({ scenario, end, suggestedName, origin: seen?.origin ?? null })
 }
 
-const forgetSummaryOnLeaving = memoizePerRun((run) => {
+/** Forgets the summary once it is about something else, and takes the user back to their place when it closes. */
+const watchSeenSummary = memoizePerRun((run) => {
   const store = getSeenSummaryStore(run)
   const forget = () => store.setState(null, true)
   // An earlier slide must not show what a later one asks about.
@@ -35,7 +44,26 @@ const forgetSummaryOnLeaving = memoizePerRun((run) => {
     const seen = findSeenSummary(run)
     if (seen?.origin && run.player.now > seen.end.at + 1) store.setState({ origin: null })
   })
+  uiStore.subscribe(({ dialog }, before) => {
+    if (before.dialog === 'summary' && dialog !== 'summary') void returnToOrigin(run)
+  })
 })
 
+async function returnToOrigin(run: Run): Promise<void> {
+  const origin = findSeenSummary(run)?.origin
+  if (!origin) return
+  const { view, limit } = origin
+  getSeenSummaryStore(run).setState({ origin: null })
+  cancelQueuedMoves(run)
+  run.player.setLimit(null)
+  run.state.setState({ selection: view.selection })
+  await run.player.seek(pickBookmark(view))
+  if (limit === null || run.player.compareTo(view) !== 0) return
+  const shared = findWalkthroughEnd(run)
+  if (shared === null) run.player.setLimit(limit)
+  else stopAtSharedMoment(run, shared)
+}
+
+/** Whether `a` comes later in a run than `b`. */
 export const isAfter = (a: StoredPosition, b: StoredPosition): boolean =>
   a.at === b.at ? (a.skip ?? Infinity) > (b.skip ?? Infinity) : a.at > b.at

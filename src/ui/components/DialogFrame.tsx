@@ -11,8 +11,8 @@ interface Props {
   readonly title: string
   /** One sentence under the title. */
   readonly description?: string
-  /** The dialog's layout: a `small` or `wide` modal, or a non-modal drawer at the `side`. */
-  readonly shape: 'small' | 'wide' | 'side'
+  /** The dialog's layout: a `small`, `wide` or `full`-window modal, or a non-modal drawer at the `side`. */
+  readonly shape: 'small' | 'wide' | 'full' | 'side'
   /** Content that stays visible below the dialog's scrolling body. */
   readonly footer?: ReactNode
   /** Returns the element to focus on opening. Defaults to the dialog itself. */
@@ -29,6 +29,8 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
   const drawerContainer = useDrawerContainer()
   // The popup is the element that scrolls. It gets the initial focus by default, so that the keyboard scrolls it.
   const popup = useRef<HTMLDivElement>(null)
+  // In a full-window dialog, the body does instead.
+  const body = useRef<HTMLDivElement>(null)
   return (
     <Dialog.Root
       open
@@ -41,7 +43,7 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
         <Dialog.Popup
           className={`dialog ${shape}`}
           ref={popup}
-          initialFocus={() => initialFocus?.() ?? popup.current}
+          initialFocus={() => initialFocus?.() ?? body.current ?? popup.current}
           // The page restores the focus by itself when the dialog closes (see `useFocusRecovery`).
           finalFocus={false}
         >
@@ -52,7 +54,9 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
               <Dialog.Description className="dialog-description">{description}</Dialog.Description>
             )}
           </div>
-          <div className="dialog-body">{children}</div>
+          <div className="dialog-body" {...(shape === 'full' && { ref: body, tabIndex: 0 })}>
+            {children}
+          </div>
           {footer !== undefined && <div className="dialog-footer">{footer}</div>}
         </Dialog.Popup>
       </Dialog.Portal>

@@ -48,6 +48,7 @@ import { lazyComponent, lazyPane } from '../components/lazy/lazy-component.tsx'
 import { WithServerNames } from '../components/WithServerNames.tsx'
 import { DebuggerPane, WhyOutsidePane } from '../debugger/DebuggerPane.tsx'
 import { LoadingPage } from '../workspace/LoadingPage.tsx'
+import { BackToSummaryButton } from '../workspace/SummaryButton.tsx'
 import { ActiveDialog, DisplayModeRouter } from '../workspace/Workspace.tsx'
 import { EditLessonButton, LessonMenu, type OpenAction } from './LessonMenu.tsx'
 import { LessonSummary } from './LessonSummary.tsx'
@@ -247,7 +248,14 @@ function LessonView({
           {...navigation}
           header={wayBack}
           whileAway={hasCaptions ? <EventCaption /> : undefined}
-          banner={canUseTools && <WhyOutsidePane />}
+          banner={
+            canUseTools && (
+              <>
+                <BackToSummaryButton />
+                <WhyOutsidePane />
+              </>
+            )
+          }
           summary={summary}
           seriesButtons={exerciseMode?.seriesButtons}
         />

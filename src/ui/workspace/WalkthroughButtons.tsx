@@ -1,6 +1,8 @@
 import { CornerUpLeft, Play } from 'lucide-react'
+import { useEffect } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { resumePlayback } from '#services/actions/playback.ts'
+import { keepDetourInHistory } from '#services/routing/overlay-history.ts'
 import { findWalkthroughEnd, findWayToOwnVersion, hasLeftSharedRun } from '#services/sharing/link-state.ts'
 import {
   advanceWalkthrough,
@@ -8,14 +10,17 @@ import {
   playWalkthrough,
 } from '#services/sharing/link-walkthrough.ts'
 import { returnToOwnVersion, returnToSharedRun } from '#services/sharing/open-link.ts'
+import { openSummary } from '#services/summary/open-summary.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../components/hooks/run-context.ts'
+import { useIsAwayFromSummary } from '../components/hooks/use-away-from-summary.ts'
+import { SummaryButton, useCanSummarize } from './SummaryButton.tsx'
 import './walkthrough-buttons.css'
 
 /**
- * The buttons for a shared link's walkthrough. One button plays it, and the other advances it piece by piece. At its end,
- * they offer to go on. Once the user edits the run, the way back takes their place. After going back, one more
- * button leads to the user's own version.
+ * The buttons for whoever opens a shared link. One plays its walkthrough, and the other opens the summary or, during the
+ * walkthrough, advances it. At its end, they offer to go on. Once the user edits the run, the way back takes their place.
+ * After going back, one more button leads to the user's own version. In any run, they lead back from a summary's part.
  */
 export function WalkthroughButtons() {
   const run = useRun()
@@ -23,6 +28,30 @@ export function WalkthroughButtons() {
   const isFollowing = useRunState(({ limit }) => limit !== null)
   const isPlaying = useRunState(({ playing }) => playing)
   const canContinue = useRunState(() => canContinuePastWalkthrough(run))
+  const hasOwnVersion = useRunState(() => findWayToOwnVersion(run) !== null)
+  const canSummarize = useCanSummarize()
+  const isAwayFromSummary = useIsAwayFromSummary()
+  useEffect(() => {
+    // The browser's Back closes any open dialog after it has ended the detour.
+    return isAwayFromSummary ? keepDetourInHistory(() => queueMicrotask(() => openSummary(run))) : undefined
+  }, [run, isAwayFromSummary])
+  const nextStepButton = (
+    <Button variant="quiet" disabled={!isFollowing} onClick={() => advanceWalkthrough(run)}>
+      {t('Next step')}
+    </Button>
+  )
+  const summaryButton = canSummarize && (
+    <Button variant="quiet" onClick={() => openSummary(run)}>
+      {t('Summary')}
+    </Button>
+  )
+  if (isAwayFromSummary)
+    return (
+      <div className="walkthrough-buttons">
+        <SummaryButton variant={isFollowing ? 'plain' : 'primary'} />
+        {nextStepButton}
+      </div>
+    )
   if (!isOffered)
     return (
       <div className="walkthrough-buttons">
@@ -30,6 +59,8 @@ export function WalkthroughButtons() {
         <OwnVersionButton />
       </div>
     )
+  // There is room for three buttons, and the summary is also under More.
+  const thirdButton = hasOwnVersion ? <OwnVersionButton /> : summaryButton
   if (canContinue)
     return (
       <div className="walkthrough-buttons">
@@ -39,7 +70,7 @@ export function WalkthroughButtons() {
         <Button variant="quiet" onClick={() => playWalkthrough(run)}>
           {t('Start over')}
         </Button>
-        <OwnVersionButton />
+        {thirdButton}
       </div>
     )
   return (
@@ -52,10 +83,9 @@ export function WalkthroughButtons() {
       >
         <Play aria-hidden="true" /> {t('Play from the start')}
       </Button>
-      <Button variant="quiet" onClick={() => advanceWalkthrough(run)}>
-        {isFollowing ? t('Next step') : t('Step through')}
-      </Button>
-      <OwnVersionButton />
+      {/* One element has both jobs, so that the focus returns to Next step after the summary's Step through. */}
+      {isFollowing ? nextStepButton : summaryButton}
+      {isFollowing ? thirdButton : <OwnVersionButton />}
     </div>
   )
 }

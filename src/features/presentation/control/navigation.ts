@@ -30,15 +30,18 @@ import { buildOutline, presentedLessonStore } from '#services/lesson-player/outl
 import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { setSelection } from '#services/selection/selection.ts'
+import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.ts'
 import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
+import { turnSummaryPage } from '#ui/summary/turn-page.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
 import { getShownAnswers } from './shown-answers.ts'
 
 /** Handles the "Next" command: reveals the slide's answer, or else moves to the next step. */
 export function advancePresentation(run: Run): void {
+  if (moveInSummary(run, 1)) return
   if (leaveTitleSlide(run)) return
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (revealAnswerOrAdvance(run)) return
@@ -51,6 +54,7 @@ export function advancePresentation(run: Run): void {
 
 /** Handles the "Back" command, which retraces what "Next" has shown, answers included, back to the title slide. */
 export function goBackInPresentation(run: Run): void {
+  if (moveInSummary(run, -1)) return
   const state = getLessonStore(run).getState()
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
   if (goBackThroughAnswer(run, state)) return
@@ -63,6 +67,16 @@ export function goBackInPresentation(run: Run): void {
   if (hasNoSimulation) goToAdjacentStep(run, -1)
   else stepLessonOrPlayback(run, -1)
 }
+
+/** Turns a page of the open summary, or returns to it from one of its parts. Returns false elsewhere. */
+function moveInSummary(run: Run, direction: 1 | -1): boolean {
+  if (isSummaryOpen()) turnSummaryPage(direction)
+  else if (isAwayFromSummary(run)) openSummary(run)
+  else return false
+  return true
+}
+
+const isSummaryOpen = (): boolean => uiStore.getState().dialog === 'summary'
 
 /** Goes from an answer to its question, or from the slide after an answer to that answer. Returns false elsewhere. */
 function goBackThroughAnswer(run: Run, state: LessonState): boolean {
@@ -130,6 +144,9 @@ function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
 /** Returns what `advancePresentation` will do, as the label of its button. */
 export function getPresentationNextLabel(run: Run): string {
   const state = getLessonStore(run).getState()
+  if (isSummaryOpen()) return t('Continue')
+  if (isAwayFromSummary(run)) return t('Back to the summary')
+  if (activeComparison() !== null) return t('Back to the lecture')
   if (state.isAtTitle) return t('Start')
   return hasDepartedFromSlide(run) ? t('Back to the lecture') : getNextLabel(run, state)
 }

@@ -203,7 +203,7 @@ function SpeakerControls({
         <ChevronLeft aria-hidden="true" /> {tInContext('previous step', 'Back')}
       </CommandButton>
       <CommandButton command="presentation.next" variant="primary" className="speaker-next">
-        {isSuspended ? t('Back to the lecture') : nextLabel} <ChevronRight aria-hidden="true" />
+        {nextLabel} <ChevronRight aria-hidden="true" />
       </CommandButton>
       <CommandButton command="presentation.blank" aria-pressed={isBlank}>
         <MonitorOff aria-hidden="true" /> {t('Blank the screen')}

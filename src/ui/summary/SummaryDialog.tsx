@@ -1,0 +1,113 @@
+import { ImageIcon, Play } from 'lucide-react'
+import { useEffect } from 'react'
+import { useStore } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
+import { t } from '#core/i18n/translate.ts'
+import type { RunSummary } from '#narrator/summary/summary.ts'
+import { currentRoute, isEmbedded } from '#services/routing/navigation.ts'
+import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
+import { playFromStart, playPart } from '#services/summary/play-part.ts'
+import { findSummaryEnd, rememberSummary } from '#services/summary/summary-end.ts'
+import { getSummaryHeading } from '#services/summary/summary-heading.ts'
+import { closeDialog, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
+import { Button } from '../components/Button.tsx'
+import { DialogFrame } from '../components/DialogFrame.tsx'
+import { useMediaQuery } from '../components/hooks/browser.ts'
+import { useRun, useRunState } from '../components/hooks/run-context.ts'
+import { useCanSummarize } from '../workspace/SummaryButton.tsx'
+import { MIN_FONT_SIZE_PX } from './arrange-panels.ts'
+import { openSummaryExport } from './picture/open-summary-export.ts'
+import { describeLegend } from './picture/panel-scene.ts'
+import { Sentences, SummaryPanels } from './SummaryPanels.tsx'
+import { usePagingKeys } from './turn-page.ts'
+import { useSummary } from './use-summary.ts'
+import './summary.css'
+
+/** Shows the current run on one page, which fills the window. It closes if the run has no summary, or starts to play. */
+export function SummaryDialog() {
+  const isAllowed = useCanSummarize()
+  const isPlaying = useRunState(({ playing }) => playing)
+  useEffect(() => {
+    // Only the speaker window can start playback behind the dialog.
+    if (!isAllowed || isPlaying) closeDialog()
+  }, [isAllowed, isPlaying])
+  return isAllowed && <SummaryPage />
+}
+
+/** The size of the pictures' text in a window with room to spare, in CSS pixels. */
+const LARGE_FONT_SIZE_PX = 16
+
+function SummaryPage() {
+  const run = useRun()
+  const end = useRunState(useShallow(() => findSummaryEnd(run)))
+  const { summary, progress } = useSummary(run, end)
+  useEffect(() => rememberSummary(run, end), [run, end])
+  usePagingKeys()
+  // A link's title may arrive after its summary has opened.
+  useStore(getLinkIntroductionStore(run))
+  const { title, note } = getSummaryHeading(run)
+  const isOnSlide = useUiState(isPresenting)
+  const hasRoom = useMediaQuery('(min-width: 701px) and (min-height: 600px)') && !isOnSlide
+  return (
+    <DialogFrame title={title} shape="full" footer={<Actions summary={summary} isOnSlide={isOnSlide} />}>
+      <div className="summary">
+        {note !== '' && (
+          <p className="summary-note" dir="auto">
+            {note}
+          </p>
+        )}
+        {summary === null ? (
+          <label className="summary-progress">
+            {t('Replaying the run…')} <progress value={progress} />
+          </label>
+        ) : (
+          <>
+            <Sentences claims={summary.setup} />
+            <SummaryPanels
+              panels={summary.panels}
+              maxFontSize={hasRoom ? LARGE_FONT_SIZE_PX : MIN_FONT_SIZE_PX}
+              onPlay={(panel) => void playPart(run, panel)}
+            />
+            <div className="summary-outcome">
+              <Sentences claims={summary.outcome} />
+              <p className="summary-legend">{describeLegend(summary)}</p>
+            </div>
+          </>
+        )}
+      </div>
+    </DialogFrame>
+  )
+}
+
+function Actions({ summary, isOnSlide }: { summary: RunSummary | null; isOnSlide: boolean }) {
+  const run = useRun()
+  const from = summary?.panels[0]?.from
+  const to = summary?.panels.at(-1)?.to
+  // An embed has no export, and a lesson may forbid it.
+  const canExport = !isOnSlide && !isEmbedded() && currentRoute().kind === 'cluster'
+  const whole = from && to && to.eventCount > 0 && { from, to }
+  return (
+    <div className="summary-actions">
+      {canExport && (
+        <Button variant="quiet" className="summary-export" onClick={openSummaryExport}>
+          <ImageIcon aria-hidden="true" /> {t('Save as image…')}
+        </Button>
+      )}
+      {whole && (
+        <>
+          {!isOnSlide && (
+            <Button variant="quiet" onClick={() => playFromStart(run, whole, 'step')}>
+              {t('Step through')}
+            </Button>
+          )}
+          <Button onClick={() => playFromStart(run, whole, 'play')}>
+            <Play aria-hidden="true" /> {t('Play from the start')}
+          </Button>
+        </>
+      )}
+      <Button variant="primary" onClick={closeDialog}>
+        {t('Show the cluster')}
+      </Button>
+    </div>
+  )
+}
