@@ -124,7 +124,8 @@ function LiveSlide() {
 
 /**
  * Replaces a slide's text while the simulation is away from the slide's position. Shows the details of the latest event
- * or why the run has stopped and, if the presenter has changed the run, a button back to the lesson.
+ * or why the run has stopped and, if the presenter has changed the run, a button back to the lesson. During a part of the
+ * summary, the way back leads there instead.
  */
 function EventText() {
   const run = useRun()
@@ -144,7 +145,7 @@ function EventText() {
         </ToastErrorBoundary>
       )}
       {isAwayFromSummary ? (
-        <SummaryButton hotkey="Esc" />
+        <SummaryButton className="presentation-to-summary" hotkey="Esc" />
       ) : isSuspended ? (
         <Button hotkey="Esc" onClick={() => returnToPresentation(run)}>
           <CornerUpLeft aria-hidden="true" /> {(isDetour && wayBack?.label) || t('Back to the lecture')}

@@ -48,14 +48,27 @@ function SummaryPage() {
   const { title, note } = getSummaryHeading(run)
   const isOnSlide = useUiState(isPresenting)
   const hasRoom = useMediaQuery('(min-width: 701px) and (min-height: 600px)') && !isOnSlide
+  // A narrow footer would need two rows for all the buttons, and take them from the panels.
+  const isNarrow = useMediaQuery('(max-width: 640px)')
+  const mismatchWarning = useRunState((state) => state.replayMismatchWarning)
+  const actions = summary && <Actions summary={summary} isOnSlide={isOnSlide} />
+  const footer = (
+    <div className="summary-actions">
+      {!isNarrow && actions}
+      <Button variant="primary" onClick={closeDialog}>
+        {t('Show the cluster')}
+      </Button>
+    </div>
+  )
   return (
-    <DialogFrame title={title} shape="full" footer={<Actions summary={summary} isOnSlide={isOnSlide} />}>
+    <DialogFrame title={title} shape="full" footer={footer}>
       <div className="summary">
         {note !== '' && (
           <p className="summary-note" dir="auto">
             {note}
           </p>
         )}
+        {mismatchWarning !== null && <p className="summary-warning">{mismatchWarning}</p>}
         {summary === null ? (
           <label className="summary-progress">
             {t('Replaying the run…')} <progress value={progress} />
@@ -72,6 +85,7 @@ function SummaryPage() {
               <Sentences claims={summary.outcome} />
               <p className="summary-legend">{describeLegend(summary)}</p>
             </div>
+            {isNarrow && <div className="summary-actions">{actions}</div>}
           </>
         )}
       </div>
@@ -79,35 +93,30 @@ function SummaryPage() {
   )
 }
 
-function Actions({ summary, isOnSlide }: { summary: RunSummary | null; isOnSlide: boolean }) {
+/** The buttons that act on the whole summary. */
+function Actions({ summary: { panels }, isOnSlide }: { summary: RunSummary; isOnSlide: boolean }) {
   const run = useRun()
-  const from = summary?.panels[0]?.from
-  const to = summary?.panels.at(-1)?.to
+  const [from, to] = [panels[0]?.from, panels.at(-1)?.to]
+  const whole = from && to && to.eventCount > 0 && { from, to }
   // An embed has no export, and a lesson may forbid it.
   const canExport = !isOnSlide && !isEmbedded() && currentRoute().kind === 'cluster'
-  const whole = from && to && to.eventCount > 0 && { from, to }
   return (
-    <div className="summary-actions">
+    <>
       {canExport && (
         <Button variant="quiet" className="summary-export" onClick={openSummaryExport}>
           <ImageIcon aria-hidden="true" /> {t('Save as image…')}
         </Button>
       )}
-      {whole && (
-        <>
-          {!isOnSlide && (
-            <Button variant="quiet" onClick={() => playFromStart(run, whole, 'step')}>
-              {t('Step through')}
-            </Button>
-          )}
-          <Button onClick={() => playFromStart(run, whole, 'play')}>
-            <Play aria-hidden="true" /> {t('Play from the start')}
-          </Button>
-        </>
+      {whole && !isOnSlide && (
+        <Button variant="quiet" onClick={() => playFromStart(run, whole, 'step')}>
+          {t('Step through')}
+        </Button>
       )}
-      <Button variant="primary" onClick={closeDialog}>
-        {t('Show the cluster')}
-      </Button>
-    </div>
+      {whole && (
+        <Button onClick={() => playFromStart(run, whole, 'play')}>
+          <Play aria-hidden="true" /> {t('Play from the start')}
+        </Button>
+      )}
+    </>
   )
 }
