@@ -32,6 +32,7 @@ export function SummaryPanels({ panels, maxFontSize, onPlay }: Props) {
   const style = {
     gridTemplateColumns: `repeat(${columnCount}, minmax(0, ${panelWidth}px))`,
     gap: PANEL_GAP_PX,
+    fontSize: `max(1em, ${fontSize}px)`,
     '--panel-inset': `${PANEL_INSET_PX}px`,
   } as CSSProperties
   return (

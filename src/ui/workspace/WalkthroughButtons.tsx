@@ -14,7 +14,7 @@ import { openSummary } from '#services/summary/open-summary.ts'
 import { Button } from '../components/Button.tsx'
 import { useRun, useRunState } from '../components/hooks/run-context.ts'
 import { useIsAwayFromSummary } from '../components/hooks/use-away-from-summary.ts'
-import { SummaryButton, useCanSummarize } from './SummaryButton.tsx'
+import { useCanSummarize } from './SummaryButton.tsx'
 import './walkthrough-buttons.css'
 
 /**
@@ -35,6 +35,7 @@ export function WalkthroughButtons() {
     // The browser's Back closes any open dialog after it has ended the detour.
     return isAwayFromSummary ? keepDetourInHistory(() => queueMicrotask(() => openSummary(run))) : undefined
   }, [run, isAwayFromSummary])
+  // The second button stays the same element, so that the focus returns from the summary to Next step or the way back.
   const nextStepButton = (
     <Button variant="quiet" disabled={!isFollowing} onClick={() => advanceWalkthrough(run)}>
       {t('Next step')}
@@ -48,8 +49,10 @@ export function WalkthroughButtons() {
   if (isAwayFromSummary)
     return (
       <div className="walkthrough-buttons">
-        <SummaryButton variant={isFollowing ? 'plain' : 'primary'} />
         {nextStepButton}
+        <Button variant={isFollowing ? 'plain' : 'primary'} onClick={() => openSummary(run)}>
+          <CornerUpLeft aria-hidden="true" /> {t('Back to the summary')}
+        </Button>
       </div>
     )
   if (!isOffered)
@@ -83,7 +86,6 @@ export function WalkthroughButtons() {
       >
         <Play aria-hidden="true" /> {t('Play from the start')}
       </Button>
-      {/* One element has both jobs, so that the focus returns to Next step after the summary's Step through. */}
       {isFollowing ? nextStepButton : summaryButton}
       {isFollowing ? thirdButton : <OwnVersionButton />}
     </div>
