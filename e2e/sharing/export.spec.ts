@@ -96,3 +96,24 @@ test('an image includes the answer to Why? while that is open, unless it is unch
   // The band has text.
   expect(withAnswer.dark * withAnswer.height).toBeGreaterThan(without.dark * without.height + 0.1)
 })
+
+test('the summary exports as a self-contained image, without the options of the cluster', async ({
+  page,
+}) => {
+  const scenario = libraryScenarioWithoutSteps('minority-leader')
+  await openApp(page, await scenarioLinkAt({ ...scenario, name: 'Two <leaders>' }, 700))
+  const exportDialog = await openExport(page)
+  await exportDialog.getByRole('radio', { name: 'GIF' }).check()
+  await exportDialog.getByRole('radio', { name: 'Summary' }).check()
+  await expect(exportDialog.getByRole('radio', { name: 'PNG' })).toBeChecked()
+  await expect(exportDialog.getByRole('radio', { name: 'GIF' })).toBeHidden()
+  await expect(exportDialog.getByLabel('Captions')).toBeHidden()
+  await exportDialog.getByRole('radio', { name: 'SVG' }).check()
+  await exportDialog.getByRole('radio', { name: 'Black on white' }).check()
+  const file = await saveExport(page)
+  const svg = file.toString()
+  expect(svg).toContain('<title>Two &lt;leaders&gt;</title>')
+  expect(svg).toContain('leader of an earlier term')
+  expect(svg).not.toMatch(/<text|<style|var\(|NaN|undefined|#(?!(..)\1\1)[0-9a-f]{6}/)
+  expect((await measureImage(page, 'image/svg+xml', file)).dark).toBeGreaterThan(0.02)
+})
