@@ -1,10 +1,7 @@
 import { useLayoutEffect, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import type { Run } from '#engine/client/run/run.ts'
-import { formatScenarioTitle } from '#services/persistence/names.ts'
-import { getIntroductionDraft, toLinkOptions } from '#services/sharing/share.ts'
-import { getSharedName } from '#services/sharing/shared-name.ts'
 import { findSummaryEnd } from '#services/summary/summary-end.ts'
+import { getSummaryHeading } from '#services/summary/summary-heading.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import type { ExportImageTheme } from '#ui/sharing/svg-export/offscreen.ts'
 import { type SvgImage, svgToDataUrl } from '#ui/sharing/svg-export/svg-image.ts'
@@ -20,7 +17,7 @@ interface Props {
 /** Summarizes the paused run and shows the picture. It is a component so that the replay starts only when it is wanted. */
 export function SummaryExportPreview({ theme, onImage }: Props) {
   const run = useRun()
-  const [{ end, ...texts }] = useState(() => ({ end: findSummaryEnd(run), ...getTitleAndNote(run) }))
+  const [{ end, ...texts }] = useState(() => ({ end: findSummaryEnd(run), ...getSummaryHeading(run) }))
   const { summary, progress } = useSummary(run, end)
   const { image, isOutdated } = useSummaryImage({ summary, ...texts }, theme)
   useLayoutEffect(() => {
@@ -29,10 +26,4 @@ export function SummaryExportPreview({ theme, onImage }: Props) {
   }, [onImage, image, isOutdated])
   if (image === null) return <progress value={progress} aria-label={t('Summary')} />
   return <img src={svgToDataUrl(image.svg)} alt={t('Export preview')} />
-}
-
-function getTitleAndNote(run: Run) {
-  const { title, note = '' } = toLinkOptions(run, getIntroductionDraft(run))
-  const name = getSharedName(run)
-  return { title: title || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name)), note }
 }

@@ -17,12 +17,14 @@ import {
 } from '../../pictures/close-up/scene/log-row.ts'
 import { type Band, estimateLabelWidth, type Size } from '../../pictures/common/geometry.ts'
 import { formatEntryLabel } from '../../pictures/logs/scene/shapes.ts'
-import { groupBySide, isNonVoter, listVotesOf } from './panel-marks.ts'
+import { findEarlierSnapshot, groupBySide, isNonVoter, listVotesOf } from './panel-marks.ts'
 
 export interface PanelLayout extends Size {
   readonly grid: LogGrid
   /** The left edge of the crowns and crosses. */
   readonly marksX: number
+  /** The left edge of the snapshots that end before the first column. */
+  readonly snapshotsX: number
   /** The left edge of the votes. */
   readonly votesX: number
   readonly hasShortVotes: boolean
@@ -33,6 +35,8 @@ export interface PanelLayout extends Size {
   readonly walls: readonly number[]
 }
 
+/** How much wider than its estimate a short text can be, if it has an arrow or several capitals. */
+export const WIDE_LETTER_FACTOR = 1.15
 export const PAUSE_WIDTH_EM = 0.9
 const WIDTH_EM = {
   /** A longer command is shortened. */
@@ -42,16 +46,20 @@ const WIDTH_EM = {
   /** What a column needs besides its term, if it shows no command. */
   aroundTerm: 0.35,
   /** What a column needs besides its term and command, if they are side by side. */
-  aroundLabel: 0.75,
+  aroundLabel: 0.6,
+  /** Keeps a crown clear of the outline of a new entry. */
+  beforeLog: 0.15,
+  /** What a snapshot from before the first column needs besides its index. */
+  aroundSnapshotIndex: 1.4,
   beforeVotes: 0.4,
 } as const
 /** The space in a cell that `EntryGlyph` keeps free of text. */
-const CELL_PADDING_PX = { narrow: 4, stacked: 5, flat: 10 } as const
+const CELL_PADDING_PX = { narrow: 4, stacked: 5, flat: 12 } as const
 const HEIGHT_EM = { header: 1.3, wall: 0.6 } as const
 /** How much higher a cell is than its one or two lines of text. */
 const EXTRA_HEIGHT_PX = { flat: 10, stacked: 6 } as const
 /** It leaves room for the outlines of new entries in both rows. */
-export const ROW_GAP_PX = 9
+const ROW_GAP_PX = 9
 
 /**
  * Lays out a panel. To keep to `maxWidth`, it shortens the votes and narrows the cells, which then put the command
@@ -61,13 +69,16 @@ export function layOutPanel(panel: SummaryPanel, fontSize: number, maxWidth: num
   const { servers, columns, election } = panel
   const measureWidest = (texts: readonly string[]) =>
     max(texts, (text) => estimateLabelWidth(text, fontSize)) ?? 0
-  const marksX = measureWidest(servers.map((server) => formatRowName(panel, server)))
+  const marksX = WIDE_LETTER_FACTOR * measureWidest(servers.map((server) => formatRowName(panel, server)))
   const hasPausedLeader = servers.some((server) => server.state === 'paused' && isLeading(server))
-  const gutterEm =
-    CROWN_OR_CROSS_WIDTH_EM +
-    (hasPausedLeader ? PAUSE_WIDTH_EM : 0) +
-    (columns.first > 1 ? INDEX_ZERO_WIDTH_EM : 0)
-  const logX = marksX + gutterEm * fontSize
+  const gutterEm = CROWN_OR_CROSS_WIDTH_EM + (hasPausedLeader ? PAUSE_WIDTH_EM : 0) + WIDTH_EM.beforeLog
+  const snapshotsX = marksX + gutterEm * fontSize
+  const snapshotIndex = max(servers, (server) => findEarlierSnapshot(panel, server)?.lastIncludedIndex)
+  const snapshotWidth =
+    snapshotIndex === undefined
+      ? 0
+      : measureWidest([String(snapshotIndex)]) + WIDTH_EM.aroundSnapshotIndex * fontSize
+  const logX = snapshotsX + snapshotWidth + (columns.first > 1 ? INDEX_ZERO_WIDTH_EM * fontSize : 0)
   const ellipsisWidth = servers.some(({ lastIndex }) => lastIndex > columns.last)
     ? WIDTH_EM.ellipsis * fontSize
     : 0
@@ -95,6 +106,7 @@ export function layOutPanel(panel: SummaryPanel, fontSize: number, maxWidth: num
     width: Math.ceil(logRight + votesWidth - ROUNDING_TOLERANCE_PX),
     grid,
     marksX,
+    snapshotsX,
     votesX: logRight + WIDTH_EM.beforeVotes * fontSize,
     hasShortVotes,
     headerY: headerHeight / 2,
@@ -106,11 +118,11 @@ const ROUNDING_TOLERANCE_PX = 0.01
 
 export function formatRowName(panel: SummaryPanel, server: ServerViewModel): string {
   const name = formatServerName(server.id)
-  return isNonVoter(panel, server) ? `(${name})` : name
+  return isNonVoter(panel, server) ? `${name}*` : name
 }
 
 export const formatVotesHeader = (term: number, isShort: boolean): string =>
-  isShort ? t('votes') : t('term {term}', { term })
+  isShort ? t('votes') : t('votes in term {term}', { term })
 
 /** Returns an empty string for a server that has not voted. */
 export function formatVote(panel: SummaryPanel, { id }: ServerViewModel, isShort: boolean): string {
@@ -125,7 +137,10 @@ function measureCells({ servers }: SummaryPanel, fontSize: number) {
   const entries = servers.flatMap((server) => server.entries)
   const termWidth = estimateLabelWidth(formatEntryTerm(max(entries, ({ term }) => term) ?? 1), fontSize)
   const labelWidths = entries.map(({ command }) =>
-    Math.min(WIDTH_EM.maxLabel * fontSize, estimateLabelWidth(formatEntryLabel(command), fontSize)),
+    Math.min(
+      WIDTH_EM.maxLabel * fontSize,
+      estimateLabelWidth(formatEntryLabel(command), WIDE_LETTER_FACTOR * fontSize),
+    ),
   )
   // Without entries, the columns hold snapshots, whose title needs about as much space as a long command.
   const labelWidth = max(labelWidths) ?? (WIDTH_EM.maxLabel * fontSize) / 2

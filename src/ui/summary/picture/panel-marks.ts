@@ -2,7 +2,7 @@
 
 import { group, max } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
-import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { ServerViewModel, SnapshotViewModel } from '#engine/protocol/protocol.ts'
 import type { SummaryPanel } from '#narrator/summary/summary.ts'
 import { getMembershipStatus } from '../../components/selectors/members.ts'
 import { isLeading } from '../../pictures/close-up/scene/log-row.ts'
@@ -27,6 +27,13 @@ export function isOutdatedLeader(panel: SummaryPanel, server: ServerViewModel): 
 /** Whether a server is a learner, has yet to join the cluster or has left it. */
 export const isNonVoter = ({ servers }: SummaryPanel, server: ServerViewModel): boolean =>
   ['learner', 'joining', 'outside'].includes(getMembershipStatus(servers, server).membership)
+
+/** Returns a server's snapshot if it replaces no entry in the panel's columns. */
+export const findEarlierSnapshot = (
+  { columns }: SummaryPanel,
+  { snapshot }: ServerViewModel,
+): SnapshotViewModel | null =>
+  snapshot !== null && snapshot.lastCompactedIndex < columns.first && columns.first > 1 ? snapshot : null
 
 /** Returns the candidates for which a server has voted in the panel's election. */
 export const listVotesOf = ({ election }: SummaryPanel, id: ServerId): ServerId[] =>

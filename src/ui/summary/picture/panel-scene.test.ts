@@ -82,7 +82,22 @@ test('an election shows each vote, also a second one', () => {
   ]
   const { shapes } = buildPanelScene({ ...createPanel(0), election: { term: term(1), votes } }, 14)
   const texts = shapes.flatMap((shape) => (shape.kind === 'text' ? shape.text : []))
-  expect(texts).toEqual(['term 1', 'voted for S1', 'voted for S1 and S3'])
+  expect(texts).toEqual(['votes in term 1', 'voted for S1', 'voted for S1 and S3'])
+})
+
+test('a snapshot and the end of a log are shown although they lie before the columns', () => {
+  const index = logIndex(2)
+  const snapshot = {
+    lastIncludedIndex: index,
+    lastCompactedIndex: index,
+    lastIncludedTerm: term(1),
+    bytes: 0,
+    store: [],
+  }
+  const panel = createPanel(5, { snapshot }, { lastIndex: logIndex(1), entries: [] })
+  const { shapes } = buildPanelScene({ ...panel, columns: { first: 3, last: 5 } }, 14)
+  expect(shapes).toContainEqual(expect.objectContaining({ kind: 'snapshot', lastIncludedIndex: 2 }))
+  expect(shapes).toContainEqual(expect.objectContaining({ text: 'ends at index 1' }))
 })
 
 test('the legend names only the marks in use', () => {

@@ -18,9 +18,16 @@ import {
   spanBox,
 } from '../../pictures/close-up/scene/log-row.ts'
 import { type CloseUpScene, combineScenes } from '../../pictures/close-up/scene/scene.ts'
-import { type Band, estimateLabelWidth, type Size } from '../../pictures/common/geometry.ts'
+import { type Band, estimateLabelWidth, rightOf, type Size } from '../../pictures/common/geometry.ts'
 import { getEntryLook } from '../../pictures/logs/scene/rows.ts'
-import { fitText, pathShape, rectShape, type Shape, textShape } from '../../pictures/logs/scene/shapes.ts'
+import {
+  fitText,
+  pathShape,
+  rectShape,
+  type Shape,
+  snapshotShape,
+  textShape,
+} from '../../pictures/logs/scene/shapes.ts'
 import {
   formatRowName,
   formatVote,
@@ -28,8 +35,16 @@ import {
   layOutPanel,
   PAUSE_WIDTH_EM,
   type PanelLayout,
+  WIDE_LETTER_FACTOR,
 } from './panel-layout.ts'
-import { groupBySide, isNonVoter, isOutdatedLeader, listNewStretches, listVotesOf } from './panel-marks.ts'
+import {
+  findEarlierSnapshot,
+  groupBySide,
+  isNonVoter,
+  isOutdatedLeader,
+  listNewStretches,
+  listVotesOf,
+} from './panel-marks.ts'
 
 /** Builds a panel's picture, in which all text has at least `fontSize`. See `layOutPanel` for `maxWidth`. */
 export function buildPanelScene(
@@ -87,7 +102,12 @@ function buildRow(panel: SummaryPanel, server: ServerViewModel, band: Band, layo
   const shapes: Shape[] = [
     { ...nameShape(server, formatRowName(panel, server), 0, band, fontSize), leaderTerm: null },
     mark.kind === 'name' && isOutdatedLeader(panel, server) ? { ...mark, style: 'outdated' } : mark,
-    ...buildLog(server, grid, band, { targets: [], hasOpenQuestion: false, minFontSize: fontSize }),
+    ...buildLog(server, grid, band, {
+      targets: [],
+      hasOpenQuestion: false,
+      minFontSize: WIDE_LETTER_FACTOR * fontSize,
+    }),
+    ...buildLogStart(panel, server, band, layout),
     ...listNewStretches(panel, server.id).map(({ first, last }) => outlineShape(grid, band, first, last)),
   ]
   if (server.state === 'paused') {
@@ -96,17 +116,36 @@ function buildRow(panel: SummaryPanel, server: ServerViewModel, band: Band, layo
       : CROWN_OR_CROSS_WIDTH_EM / 2
     shapes.push(pauseShape(marksX + centerEm * fontSize, y, fontSize))
   }
-  // The ellipsis alone would suggest that the log goes on up to the first column.
-  if (server.lastIndex > 0 && server.lastIndex < grid.first - 1) {
-    const { width } = spanBox(grid, band, grid.first, grid.last)
-    const texts = [t('ends at index {index}', { index: server.lastIndex }), String(server.lastIndex)]
-    const style = { fontSize, minFontSize: fontSize, maxWidth: width, style: 'note' } as const
-    shapes.push(...fitText(texts, { x: grid.x, y, align: 'left' }, style))
-  }
   const vote = formatVote(panel, server, hasShortVotes)
   if (vote !== '') {
     const style = listVotesOf(panel, server.id).includes(server.id) ? 'strong' : 'note'
     shapes.push(textShape(vote, { x: votesX, y, align: 'left' }, { fontSize, style }))
+  }
+  return shapes
+}
+
+/** Shows what the ellipsis before the first column would hide: a snapshot, or that the log ends there. */
+function buildLogStart(
+  panel: SummaryPanel,
+  server: ServerViewModel,
+  band: Band,
+  { grid, snapshotsX }: PanelLayout,
+): Shape[] {
+  const { first, last, fontSize } = grid
+  const shapes: Shape[] = []
+  const snapshot = findEarlierSnapshot(panel, server)
+  if (snapshot !== null) {
+    // The snapshot covers the ellipsis unless that stands for entries too.
+    const ellipsis = indexBox(grid, band, first - 1)
+    const hidesEntries = snapshot.lastCompactedIndex < Math.min(server.lastIndex, first - 1)
+    const right = hidesEntries ? ellipsis.x : rightOf(ellipsis)
+    shapes.push(snapshotShape(snapshot, { ...band, x: snapshotsX, width: right - snapshotsX }))
+  }
+  if (server.lastIndex > 0 && server.lastIndex < first - 1) {
+    const { x, width } = spanBox(grid, band, first, last)
+    const texts = [t('ends at index {index}', { index: server.lastIndex }), String(server.lastIndex)]
+    const style = { fontSize, minFontSize: fontSize, maxWidth: width, style: 'note' } as const
+    shapes.push(...fitText(texts, { x, y: band.y + band.height / 2, align: 'left' }, style))
   }
   return shapes
 }
@@ -141,7 +180,9 @@ const describeServer = (panel: SummaryPanel, server: ServerViewModel): string =>
   )
 
 /** Explains the marks that a summary's pictures use. Empty if they have none. */
-export function describeLegend({ panels }: RunSummary): string {
+export const describeLegend = (summary: RunSummary): string => listLegendItems(summary).join(' · ')
+
+export function listLegendItems({ panels }: RunSummary): string[] {
   const hasServer = (test: (panel: SummaryPanel, server: ServerViewModel) => boolean) =>
     panels.some((panel) => panel.servers.some((server) => test(panel, server)))
   const hasLook = (look: string) =>
@@ -152,15 +193,13 @@ export function describeLegend({ panels }: RunSummary): string {
     hasLook('stored') && t('Tinted: not committed'),
     hasLook('unwritten') && t('Dotted: not on disk yet'),
     panels.some(({ newEntries }) => newEntries.length > 0) && t('Outlined: new in this part'),
-    hasServer(({ columns }, { snapshot }) => (snapshot?.lastCompactedIndex ?? 0) >= columns.first) &&
-      t('Solid bar: snapshot'),
+    hasServer((_, { snapshot }) => (snapshot?.lastCompactedIndex ?? 0) > 0) &&
+      t('Solid block without a term: snapshot'),
     hasServer((panel, server) => isLeading(server) && !isOutdatedLeader(panel, server)) && t('Crown: leader'),
     hasServer(isOutdatedLeader) && t('Hollow crown: leader of an earlier term'),
     hasServer((_, { state }) => state === 'down') && t('Cross: crashed'),
     hasServer((_, { state }) => state === 'paused') && t('Two bars: paused'),
-    hasServer(isNonVoter) && t('Name in parentheses: not a voter'),
+    hasServer(isNonVoter) && t('Asterisk: not a voter'),
     panels.some((panel) => groupBySide(panel).length > 1) && t('Line between servers: partition'),
-  ]
-    .filter((item) => item !== false)
-    .join(' · ')
+  ].filter((item) => item !== false)
 }

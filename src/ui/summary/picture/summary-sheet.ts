@@ -9,7 +9,7 @@ import type { RunSummary, SummaryPanel } from '#narrator/summary/summary.ts'
 import { termColor } from '../../components/format.ts'
 import type { Box, Point, Size } from '../../pictures/common/geometry.ts'
 import { type MeasureText, type TextPiece, wrapText } from '../../sharing/svg-export/wrap-text.ts'
-import { describeLegend, measurePanel } from './panel-scene.ts'
+import { listLegendItems, measurePanel } from './panel-scene.ts'
 
 /** What a summary's picture shows. The note may be empty. */
 export interface SheetContents {
@@ -49,7 +49,8 @@ const CONTENT_WIDTH = { min: 600, max: 1160 } as const
 /** A narrower card would have lines of two or three words. */
 const MIN_CARD_WIDTH = 270
 /** A picture that is narrowed to this share of its natural width still has its commands, below the terms. */
-const MIN_PICTURE_SHARE = 0.8
+const MIN_PICTURE_SHARE = 0.75
+const NO_BREAK_SPACE = '\u00a0'
 const SPACE = { margin: 20, cards: 12, padding: 14, lines: 6 } as const
 
 /** Lays out a summary in the current language. */
@@ -73,7 +74,8 @@ export function layOutSheet({ summary, title, note }: SheetContents, measure: Me
 
   for (const claim of summary.outcome) page.write(formatSummaryClaim(claim), STYLES.outcome)
   page.y += SPACE.lines
-  page.write([{ text: describeLegend(summary) }], STYLES.legend)
+  const legend = listLegendItems(summary).map((item) => item.replaceAll(' ', NO_BREAK_SPACE))
+  page.write([{ text: legend.join(`${NO_BREAK_SPACE}· `) }], STYLES.legend)
   const height = Math.ceil(page.y - SPACE.lines + SPACE.margin)
   return { width: width + 2 * SPACE.margin, height, cards, texts: page.texts }
 }
