@@ -20,6 +20,8 @@ import { formatEntryLabel } from '../../pictures/logs/scene/shapes.ts'
 import { findEarlierSnapshot, groupBySide, isNonVoter, listVotesOf } from './panel-marks.ts'
 
 export interface PanelLayout extends Size {
+  /** The least `maxWidth` at which the entries keep their commands. */
+  readonly minLabeledWidth: number
   readonly grid: LogGrid
   /** The left edge of the crowns and crosses. */
   readonly marksX: number
@@ -43,8 +45,8 @@ const WIDTH_EM = {
   maxLabel: 5.5,
   /** The place of an ellipsis after the last column. */
   ellipsis: 1,
-  /** What a column needs besides its term, if it shows no command. */
-  aroundTerm: 0.35,
+  /** The most that `indexBox` leaves between two cells. */
+  betweenCells: 0.35,
   /** What a column needs besides its term and command, if they are side by side. */
   aroundLabel: 0.6,
   /** Keeps a crown clear of the outline of a new entry. */
@@ -104,6 +106,7 @@ export function layOutPanel(panel: SummaryPanel, fontSize: number, maxWidth: num
   return {
     ...stackRows(panel, headerHeight, chooseCellHeight(grid, cells), fontSize),
     width: Math.ceil(logRight + votesWidth - ROUNDING_TOLERANCE_PX),
+    minLabeledWidth: Math.ceil(logX + columnCount * cells.stackedPitch + ellipsisWidth + votesWidth),
     grid,
     marksX,
     snapshotsX,
@@ -147,7 +150,8 @@ function measureCells({ servers }: SummaryPanel, fontSize: number) {
   return {
     termWidth,
     labelWidths,
-    minPitch: termWidth + WIDTH_EM.aroundTerm * fontSize + CELL_PADDING_PX.narrow,
+    minPitch: termWidth + WIDTH_EM.betweenCells * fontSize + CELL_PADDING_PX.narrow,
+    stackedPitch: labelWidth + CELL_PADDING_PX.stacked + WIDTH_EM.betweenCells * fontSize,
     naturalPitch: termWidth + labelWidth + WIDTH_EM.aroundLabel * fontSize + CELL_PADDING_PX.flat,
   }
 }

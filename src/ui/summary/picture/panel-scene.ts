@@ -62,7 +62,7 @@ export function buildPanelScene(
   const scene = combineScenes(
     { shapes: [...buildHeader(panel, layout), ...walls], description: sides },
     ...rows.map(({ server, band }) => ({
-      shapes: buildRow(panel, server, band, layout),
+      shapes: buildRow(panel, omitSavedState(server), band, layout),
       description: [describeServer(panel, server)],
     })),
   )
@@ -74,6 +74,12 @@ export function measurePanel(panel: SummaryPanel, fontSize: number, maxWidth = I
   const { width, height } = layOutPanel(panel, fontSize, maxWidth)
   return { width, height }
 }
+
+/** Only some snapshots would have room for their state, and the others would then seem to have none. */
+const omitSavedState = (server: ServerViewModel): ServerViewModel => ({
+  ...server,
+  snapshot: server.snapshot && { ...server.snapshot, store: [] },
+})
 
 /** The least space between two index numbers. */
 const INDEX_GAP_EM = 0.3

@@ -9,6 +9,7 @@ import type { RunSummary, SummaryPanel } from '#narrator/summary/summary.ts'
 import { termColor } from '../../components/format.ts'
 import type { Box, Point, Size } from '../../pictures/common/geometry.ts'
 import { type MeasureText, type TextPiece, wrapText } from '../../sharing/svg-export/wrap-text.ts'
+import { layOutPanel } from './panel-layout.ts'
 import { listLegendItems, measurePanel } from './panel-scene.ts'
 
 /** What a summary's picture shows. The note may be empty. */
@@ -48,8 +49,6 @@ const STYLES = {
 const CONTENT_WIDTH = { min: 600, max: 1160 } as const
 /** A narrower card would have lines of two or three words. */
 const MIN_CARD_WIDTH = 270
-/** A picture that is narrowed to this share of its natural width still has its commands, below the terms. */
-const MIN_PICTURE_SHARE = 0.75
 const NO_BREAK_SPACE = '\u00a0'
 const SPACE = { margin: 20, cards: 12, padding: 14, lines: 6 } as const
 
@@ -80,16 +79,20 @@ export function layOutSheet({ summary, title, note }: SheetContents, measure: Me
   return { width: width + 2 * SPACE.margin, height, cards, texts: page.texts }
 }
 
-/** Takes the fewest rows that the widest picture allows, and spreads the panels evenly over them. */
+/** Takes the fewest rows in which all entries keep their commands, and spreads the panels evenly over them. */
 function chooseGrid(panels: readonly SummaryPanel[]) {
-  const pictureWidth = max(panels, (panel) => measurePanel(panel, SHEET_FONT_SIZE).width) ?? 0
-  const getCardWidth = (share: number) => Math.max(MIN_CARD_WIDTH, share * pictureWidth + 2 * SPACE.padding)
+  const layouts = panels.map((panel) => layOutPanel(panel, SHEET_FONT_SIZE, Infinity))
+  const getCardWidth = (key: 'width' | 'minLabeledWidth') =>
+    Math.max(MIN_CARD_WIDTH, ...layouts.map((layout) => layout[key] + 2 * SPACE.padding))
   const fitting = Math.floor(
-    (CONTENT_WIDTH.max + SPACE.cards) / (getCardWidth(MIN_PICTURE_SHARE) + SPACE.cards),
+    (CONTENT_WIDTH.max + SPACE.cards) / (getCardWidth('minLabeledWidth') + SPACE.cards),
   )
   const perRow = Math.ceil(panels.length / Math.ceil(panels.length / Math.max(1, fitting)))
   const divide = (width: number) => Math.floor((width + SPACE.cards) / perRow - SPACE.cards)
-  return { perRow, cardWidth: clamp(getCardWidth(1), divide(CONTENT_WIDTH.min), divide(CONTENT_WIDTH.max)) }
+  return {
+    perRow,
+    cardWidth: clamp(getCardWidth('width'), divide(CONTENT_WIDTH.min), divide(CONTENT_WIDTH.max)),
+  }
 }
 
 /** Lays out cards side by side. Their pictures start at the same height, and so do their sentences. */
