@@ -93,6 +93,8 @@ test('a snapshot and the end of a log are shown although they lie before the col
     lastIncludedTerm: term(1),
     bytes: 0,
     store: [],
+    sessions: 0,
+    voters: [],
   }
   const panel = createPanel(5, { snapshot }, { lastIndex: logIndex(1), entries: [] })
   const { shapes } = buildPanelScene({ ...panel, columns: { first: 3, last: 5 } }, 14)
