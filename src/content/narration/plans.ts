@@ -3,9 +3,8 @@
 import type { DefeatReason, PlanOutcome, PlanRefusal } from '#analysis/directing/plan.ts'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
-import { formatVoteTallies } from './facts/claim.ts'
 import { formatNodeList } from './node-list.ts'
-import { formatCommandInSentence } from './sentence.ts'
+import { formatCommandInSentence, formatVoteTallies } from './sentence.ts'
 
 /** The caption at which a plan rests. */
 export interface OutcomeText {

@@ -94,3 +94,9 @@ export function formatCommandInSentence(command: ClientCommand): string {
   const text = formatCommandAsInLog(command)
   return 'key' in command ? text : t('“{command}”', { command: text })
 }
+
+/** Formats the candidates' vote counts as a score, such as "2 to 2 to 1". */
+export const formatVoteTallies = (tallies: readonly { votes: number }[]): string =>
+  tallies
+    .map(({ votes }) => String(votes))
+    .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes }))

@@ -2,7 +2,7 @@
 // a panel is about that panel's part of the run. "Reach" means over working links, between running servers.
 
 import { formatCommandList, MAX_LISTED_COMMANDS } from '#content/narration/command-list.ts'
-import { formatClaimParts, formatVoteTallies } from '#content/narration/facts/claim.ts'
+import { formatClaimParts } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { formatLinkList, type Links } from '#content/narration/link-list.ts'
 import { describeMessageKind } from '#content/narration/message-phrases.ts'
@@ -12,6 +12,7 @@ import {
   formatCommandInSentence,
   formatPartitionGroups,
   formatSentenceParts,
+  formatVoteTallies,
   type SentencePart,
   tSentence,
 } from '#content/narration/sentence.ts'

@@ -32,6 +32,7 @@ import {
   formatEntryRange,
   formatPartitionGroups,
   formatSentenceParts,
+  formatVoteTallies,
   type SentencePart,
   tSentence,
 } from '../sentence.ts'
@@ -140,12 +141,6 @@ type EntryContents = EntryRange & { readonly commands: readonly ClientCommand[] 
 /** Names entries by their commands, or by their indexes if `commands` is empty. */
 const formatEntryContents = (entries: EntryContents): string =>
   entries.commands.length > 0 ? formatCommandList(entries.commands) : formatEntries(entries)
-
-/** Formats the candidates' vote counts as a score, such as "2 to 2 to 1". */
-export const formatVoteTallies = (tallies: readonly { votes: number }[]): string =>
-  tallies
-    .map(({ votes }) => String(votes))
-    .reduce((votes, otherVotes) => t('{votes} to {otherVotes}', { votes, otherVotes }))
 
 /**
  * Maps a placeholder's name to the function that prints its value. The function's parameter is also the type that
