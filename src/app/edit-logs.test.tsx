@@ -45,6 +45,28 @@ test('the board gets the whole log, and editing it keeps the board that the user
   expect(screen.getByText('Back to your run')).toBeDefined()
 })
 
+test('Undo brings back the edits to an earlier copy, also after a later one was edited', async () => {
+  lastBoard.set('12.1')
+  const run = await renderScenario(withLog(3), 1)
+  const editAndReturn = async (key: string) => {
+    await editLogs(run)
+    await click(button(/^S1, entry 3/))
+    await press(key)
+    await click(screen.getByText('Back to your run'))
+  }
+  const undo = async () => {
+    await click(button(/^Undo/))
+    return location.hash.slice('#/board/'.length, '#/board/111'.length)
+  }
+  await editAndReturn('2')
+  await editAndReturn('3')
+  await editLogs(run)
+  expect(location.hash).toMatch(/^#\/board\/111t1/)
+  expect(readToast()).toBe('Undo brings back your earlier edits.')
+  expect([await undo(), await undo(), await undo()]).toEqual(['113', '111', '112'])
+  expect(lastBoard.get()).toBe('12.1')
+})
+
 test('in the middle of a repair, the board gets the stage on screen', async () => {
   const write = (server: number): Act => ({
     kind: 'Command',

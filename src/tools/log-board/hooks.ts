@@ -6,7 +6,7 @@ import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import { DEFAULT_EXAMPLE_LOGS } from './examples.ts'
 import { type ClusterLogsParseResult, parseClusterLogs } from './model/notation/board-text.ts'
 import { decodeClusterLogsFromUrl, encodeClusterLogsForUrl } from './model/notation/board-url.ts'
-import { boardDraft, lastBoard } from './stored-values.ts'
+import { boardDraft, copiedBoardHistory, lastBoard } from './stored-values.ts'
 import type { AnalyzedLogs } from './worker/protocol.ts'
 import { LogAnalysisWorkerClient } from './worker-client.ts'
 
@@ -64,11 +64,10 @@ export function useLogBoardEditor(route: RouteOfKind<'board'>) {
   }, [route])
   const { board, input, selected, undoStack } = state
   /** Applies a change to the state, and writes the new logs to the URL and to storage. */
-  const update = (next: Partial<State> & { readonly board: LogBoardState }) => {
+  const update = (next: Partial<State> & Pick<State, 'board' | 'undoStack'>) => {
     const logs = encodeClusterLogsForUrl(next.board)
     replaceUrlFragment(`${LOG_BOARD_URL_FRAGMENT}/${logs}`)
-    // A board that was copied from a run lives in its history entry, so that it does not replace the user's own.
-    if (next.board !== board && getExcursionOrigin() === undefined) lastBoard.set(logs)
+    if (next.board !== board) saveBoard(logs, next.undoStack)
     boardDraft.remove()
     setState((previous) => ({ ...previous, input: null, ...next }))
   }
@@ -106,7 +105,33 @@ function initialState(route: RouteOfKind<'board'>): State {
   const decoded = decodeClusterLogsFromUrl(route.logs ?? lastBoard.get() ?? DEFAULT_EXAMPLE_LOGS)
   const loaded = decoded.ok ? decoded : decodeClusterLogsFromUrl(DEFAULT_EXAMPLE_LOGS)
   const input: LogBoardInput = loadDraft() ?? { source: 'link', text: null, result: decoded }
-  return { route, input, board: loaded.ok ? loaded.board : [], selected: null, undoStack: [] }
+  return {
+    route,
+    input,
+    board: loaded.ok ? loaded.board : [],
+    selected: null,
+    undoStack: isCopyOfRun() ? loadEarlierCopies(route.logs) : [],
+  }
+}
+
+/** The most versions that `copiedBoardHistory` keeps. */
+const MAX_STORED_VERSIONS = 1000
+
+const isCopyOfRun = (): boolean => getExcursionOrigin() !== undefined
+
+function saveBoard(logs: string, undoStack: readonly LogBoardState[]): void {
+  if (!isCopyOfRun()) return void lastBoard.set(logs)
+  // With every edit undone, there is nothing to keep.
+  if (undoStack.length === 0) return copiedBoardHistory.remove()
+  copiedBoardHistory.set([...undoStack.map(encodeClusterLogsForUrl), logs].slice(-MAX_STORED_VERSIONS))
+}
+
+/** Returns the versions that Undo leads to from a copy of a run. They include the edits to earlier copies. */
+function loadEarlierCopies(logs: string | null): LogBoardState[] {
+  const versions = copiedBoardHistory.get()
+  return (versions.at(-1) === logs ? versions.slice(0, -1) : versions)
+    .map(decodeClusterLogsFromUrl)
+    .flatMap((decoded) => (decoded.ok ? [decoded.board] : []))
 }
 
 /** Returns the unreadable text that was last entered at the current URL, or `null`. */

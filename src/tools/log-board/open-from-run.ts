@@ -9,6 +9,7 @@ import { LOG_BOARD_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { describeLeftOutActions } from '#services/sharing/waiting-notice.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { BOARD_LOG_WINDOW, copyFrameToBoard } from './from-frame.ts'
+import { copiedBoardHistory } from './stored-values.ts'
 
 /**
  * Opens the log board with the cluster that a paused run shows, as an excursion. If it does not fit, a toast says why.
@@ -28,6 +29,8 @@ export async function openBoardFromRun(run: Run, wasPlaying: boolean): Promise<v
     return
   }
   startExcursion(`${LOG_BOARD_URL_FRAGMENT}/${copy.logs}`)
-  const notice = joinSentences(...copy.notes, describeLeftOutActions())
+  const lastEdited = copiedBoardHistory.get().at(-1) ?? copy.logs
+  const wayToEdits = lastEdited === copy.logs ? '' : t('Undo brings back your earlier edits.')
+  const notice = joinSentences(wayToEdits, ...copy.notes, describeLeftOutActions())
   if (notice !== '') showToast(notice)
 }

@@ -17,5 +17,16 @@ export const lastBoard = declareStored<string | null>({
   },
 })
 
+/**
+ * The undo history of the boards that were copied from a run and edited, in the form that the URL uses. The latest
+ * version is last. They are kept apart from `lastBoard`, so that neither replaces the other.
+ */
+export const copiedBoardHistory = declareStored({
+  key: 'whitewater.board-copies',
+  isPerTab: true,
+  parse: (json): readonly string[] =>
+    Array.isArray(json) ? json.filter((logs) => typeof logs === 'string') : [],
+})
+
 /** Text that cannot be read yet. It is kept for a reload, with the URL where it was entered. */
 export const boardDraft = declareStored({ key: 'whitewater.board-draft', isPerTab: true, parse: toFields })
