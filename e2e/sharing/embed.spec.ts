@@ -275,3 +275,22 @@ test("an embed shows its link's note, and plays the lead-in up to the shared mom
   await expect.poll(() => readTimeMs(page), { timeout: 30_000 }).toBe(200)
   await expect(play).toBeInViewport({ ratio: 1 })
 })
+
+test('an embed opens on its summary, leaves the focus in its host, and leads back from a part', async ({
+  page,
+  visitHost,
+  baseURL,
+}) => {
+  const link = await scenarioLinkAt(libraryScenarioWithoutSteps('first-election'), 200)
+  await visitHost(
+    `<input autofocus><script src="${new URL('raft-scenario.js', baseURL)}"></script>
+    <raft-scenario summary controls="no" src="${link}"></raft-scenario>`,
+  )
+  const embed = page.frameLocator('iframe')
+  const playPart = embed.getByRole('button', { name: 'Play this part' }).first()
+  await expect(playPart).toBeVisible()
+  await expect(page.getByRole('textbox')).toBeFocused()
+  await playPart.click()
+  await embed.getByRole('button', { name: 'Back to the summary' }).click()
+  await expect(playPart).toBeVisible()
+})

@@ -74,7 +74,7 @@ test('a link shows its title and note, and plays up to its moment', async ({ pag
   await openShareOption(page, 'Add a title')
   await dialog.getByRole('textbox', { name: 'Title' }).fill('An election')
   await dialog.getByRole('textbox', { name: 'Note' }).fill('Watch <b>S3</b>.')
-  await dialog.getByRole('checkbox', { name: /^Start / }).check()
+  await dialog.getByRole('radio', { name: 'Just before it' }).check()
   await settled(page)
 
   const other = await newIsolatedPage()

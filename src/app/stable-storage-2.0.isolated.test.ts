@@ -20,7 +20,7 @@ import { applyTextPatch, lessonRepository } from '#services/lessons/lesson-repos
 import { loadLinkedLesson } from '#services/lessons/load-lesson.ts'
 import { isInFile } from '#services/persistence/filed-work.ts'
 import { parseEditJournal } from '#services/persistence/journal.ts'
-import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
+import { decodeIntroduction, scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { lastScenario } from '#services/persistence/startup.ts'
 import { courseProgress } from '#services/persistence/stored-values.ts'
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
@@ -166,6 +166,7 @@ test('another browser has a learner’s progress, code, log board, experiment, a
   const id = lastScenario.get()?.id ?? ''
   for (const saved of [await scenarioRepository.find(id), loadScenarioFromSessionStorage(id)])
     expect(saved?.introduction).toEqual(INTRODUCTION)
+  expect(decodeIntroduction(INTRODUCTION).opening).toBe('leadIn')
 })
 
 test('its backup has those that version 2.0 backed up', async () => {

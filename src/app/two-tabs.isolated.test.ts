@@ -33,7 +33,7 @@ function rename(tab: Tab, name: string): void {
   tab.saveOpenScenario(tab.run)
 }
 const writeNote = (tab: Tab, note: string) =>
-  tab.saveEnteredIntroduction(tab.run, { title: '', note, hasLeadIn: true })
+  tab.saveEnteredIntroduction(tab.run, { title: '', note, opening: 'leadIn' })
 const listRuns = async (tab: Page) =>
   (await tab.scenarioRepository.all()).records
     .map(({ name, introduction }) => [name, introduction?.note])

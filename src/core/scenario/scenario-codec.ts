@@ -106,6 +106,8 @@ const STAGE_TAG = 22
 /** Precede `view.why` and `view.ask`. */
 const WHY_TAG = 23
 const ASK_TAG = 24
+/** Has no value. Says that the link opens on the run's summary. */
+const OPENS_SUMMARY_TAG = 25
 const FIELD_NAMES = Object.keys(FIELD_TAGS) as (keyof Scenario)[]
 
 /** The values assumed for fields that a share URL omits. URLs without an engine version come from version 1. */
@@ -121,6 +123,8 @@ export interface LinkOptions {
   readonly note?: string
   /** How long before `scenario.view` the link starts to play, in µs of simulated time. */
   readonly leadIn?: Micros
+  /** Whether the link opens on the summary of the run up to `scenario.view`. Such a link has no lead-in. */
+  readonly opensSummary?: boolean
   /** The playback speed, as a multiple of the automatic pace, such as 0.5. If omitted, the recipient's is kept. */
   readonly autoRate?: number
 }
@@ -137,7 +141,7 @@ export const MAX_LINK_NOTE_LENGTH = 280
 export function encodeScenarioBytes(
   scenario: Scenario,
   stateHash: number | null,
-  { opensDebugger, title, note, leadIn, autoRate }: LinkOptions = {},
+  options: LinkOptions = {},
 ): Uint8Array<ArrayBuffer> {
   const writer = new ByteWriter()
   for (const name of FIELD_NAMES) {
@@ -156,17 +160,23 @@ export function encodeScenarioBytes(
     writer.varint(INITIAL_STATUS_AND_NAME_TAG)
     for (const { isDown, name = '' } of scenario.initial) writer.varint(isDown ? 1 : 0).text(name)
   }
-  if (title) writer.varint(TITLE_TAG).text(title)
-  if (note) writer.varint(NOTE_TAG).text(note)
-  if (leadIn) writer.varint(LEAD_IN_TAG).varint(leadIn)
-  if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
-  if (autoRate) writer.varint(AUTO_RATE_TAG).varint(Math.round(100 * autoRate))
+  writeOptions(writer, options)
   const { stage, why, ask } = encodeBookmark(scenario.view)
   if (stage !== undefined) writer.varint(STAGE_TAG).text(stage)
   if (why !== undefined) whyCodec.write(writer.varint(WHY_TAG), why)
   if (ask !== undefined) askCodec.write(writer.varint(ASK_TAG), ask)
   if (stateHash !== null) writer.varint(STATE_HASH_TAG).uint32(stateHash)
   return writer.toBytes()
+}
+
+function writeOptions(writer: ByteWriter, options: LinkOptions): void {
+  const { title, note, leadIn, opensDebugger, autoRate, opensSummary } = options
+  if (title) writer.varint(TITLE_TAG).text(title)
+  if (note) writer.varint(NOTE_TAG).text(note)
+  if (leadIn) writer.varint(LEAD_IN_TAG).varint(leadIn)
+  if (opensDebugger) writer.varint(OPENS_DEBUGGER_TAG)
+  if (autoRate) writer.varint(AUTO_RATE_TAG).varint(Math.round(100 * autoRate))
+  if (opensSummary) writer.varint(OPENS_SUMMARY_TAG)
 }
 
 /**
@@ -205,6 +215,7 @@ function readViewField(tag: number, reader: ByteReader): object {
 
 function readOption(tag: number, reader: ByteReader): LinkOptions {
   if (tag === OPENS_DEBUGGER_TAG) return { opensDebugger: true }
+  if (tag === OPENS_SUMMARY_TAG) return { opensSummary: true }
   if (tag === TITLE_TAG) return { title: readPlainText(reader, MAX_LINK_TITLE_LENGTH) }
   if (tag === NOTE_TAG) return { note: readPlainText(reader, MAX_LINK_NOTE_LENGTH) }
   if (tag === LEAD_IN_TAG) return { leadIn: reader.varint() as Micros }

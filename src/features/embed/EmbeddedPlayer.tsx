@@ -44,6 +44,7 @@ import { LazyCloseUp, useCloseUp } from '#ui/pictures/close-up/use-close-up.ts'
 import { LogsOrDecision } from '#ui/pictures/decision/LogsOrDecision.tsx'
 import { RingPane } from '#ui/pictures/ring/RingPane.tsx'
 import { LinkNote } from '#ui/workspace/LinkNote.tsx'
+import { EmbedSummary } from './EmbedSummary.tsx'
 import type { EmbedContent } from './embed-content.ts'
 import type { EmbedOptions } from './options.ts'
 import '#ui/workspace/stacked-panes.css'
@@ -74,6 +75,7 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         <ToastRegion />
       </div>
     )
+  const summary = content.linkOptions.opensSummary && <EmbedSummary />
   return (
     <div className="embed-page">
       <LinkNote hasButtons={options.hasControls} />
@@ -83,7 +85,11 @@ export function EmbeddedPlayer({ content, options, fullAppUrl }: Props) {
         <ScreenReaderAnnouncer />
         <FeatureSlot name="help" />
         <ToastRegion />
-        {options.hasControls && <Footer hasCluster={hasCluster} fullAppUrl={fullAppUrl} />}
+        {options.hasControls ? (
+          <Footer hasCluster={hasCluster} summary={summary} fullAppUrl={fullAppUrl} />
+        ) : (
+          summary && <footer className="embed-footer summary-only">{summary}</footer>
+        )}
       </main>
     </div>
   )
@@ -156,11 +162,18 @@ function LogPane() {
   )
 }
 
-function Footer({ hasCluster, fullAppUrl }: { hasCluster: boolean; fullAppUrl: string }) {
+interface FooterProps {
+  readonly hasCluster: boolean
+  readonly summary: ReactNode
+  readonly fullAppUrl: string
+}
+
+function Footer({ hasCluster, summary, fullAppUrl }: FooterProps) {
   const hasSteps = useLessonState((state) => state.lesson.steps.length > 0)
   return (
     <footer className="embed-footer">
       {hasSteps ? <StepButtons /> : <PlaybackButtons />}
+      {summary}
       {hasCluster && <DebuggerButton />}
       <a
         className="button quiet icon"

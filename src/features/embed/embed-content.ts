@@ -20,7 +20,7 @@ export interface EmbedContent {
   readonly lesson: LessonPosition | null
   /** A second scenario to show side by side, if any. */
   readonly comparison: ComparisonOptions | null
-  /** The link's title, note, speed and lead-in. */
+  /** The link's title, note, speed and opening, as the embed's options leave them. */
   readonly linkOptions: LinkOptions
   /** How the content may differ from what the link's author saw, or an empty string. */
   readonly notice: string
@@ -34,7 +34,7 @@ const NO_SCENARIO = t('This embed has no scenario. Copy the embed code again fro
  */
 export async function loadEmbedContent(
   fragment: string,
-  { from }: EmbedOptions,
+  { from, opensSummary }: EmbedOptions,
 ): Promise<EmbedContent | string> {
   const route = parseRoute(fragment)
   // An unknown route is let through, so that `loadRouteContent` can say what is wrong with it.
@@ -52,13 +52,15 @@ export async function loadEmbedContent(
   const compared = link.comparison && (await loadLinkedScenario(link.comparison))
   // The option `from`, in simulated milliseconds, overrides the position at which the link opens.
   const view = from === null ? scenario.view : moveView(scenario.view, afterEventsAt(millis(from)))
-  // Drop the link's lead-in if `from` sets the start, or for a comparison, which controls its own playback.
-  const keepsLeadIn = from === null && !compared
+  // The link's opening applies unless `from` sets the start. A comparison controls its own playback.
+  const keepsOpening = from === null && !compared
+  const hasSummary = !compared && (opensSummary ?? (keepsOpening && options.opensSummary === true))
+  const leadIn = keepsOpening && !hasSummary ? options.leadIn : undefined
   return {
     scenario: { ...scenario, view },
     lesson: null,
     comparison: compared?.ok === true ? { scenario: compared.scenario, isShared: true } : null,
-    linkOptions: keepsLeadIn ? options : { ...options, leadIn: millis(0) },
+    linkOptions: { ...options, leadIn: leadIn ?? millis(0), opensSummary: hasSummary },
     notice: joinSentences(notice, compared?.ok === false ? describeMissingComparison(compared.sentence) : ''),
   }
 }

@@ -5,9 +5,9 @@ import { DEFAULT_SCENARIO, describeOlderEngine, FRESH_SCENARIO } from '#core/sce
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
 import { createDirectPort } from '#engine/client/run/testing/direct-port.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
-import { getWhyStore } from '#services/actions/why.ts'
+import { getWhyPlaceCountStore, getWhyStore } from '#services/actions/why.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
-import { uiStore } from '#services/ui-state/ui-store.ts'
+import { closeDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { EmbedSession } from './embed-session.ts'
 import type { HostCommand } from './host-page.ts'
 import { parseEmbedOptions } from './options.ts'
@@ -40,6 +40,8 @@ async function send(commands: readonly (HostCommand | 'show' | 'hide')[], query 
     },
   )
   onTestFinished(() => session.close())
+  // The player offers Why? once it has rendered.
+  session.state.subscribe(({ loaded }) => loaded && getWhyPlaceCountStore(loaded.run).setState(1))
   let isDone = false
   const sendAll = async () => {
     let last: Promise<void> | undefined
@@ -205,4 +207,22 @@ test.for([
   await run.player.settled()
   await new Promise((resolve) => setTimeout(resolve))
   expect(getWhyStore(run).getState()).toMatchObject({ isOpen, subject: isOpen ? why : null })
+})
+
+const AT_200_MS = { ...DEFAULT_SCENARIO, view: { ...DEFAULT_SCENARIO.view, at: millis(200) } }
+const OPEN_SUMMARY = load(await encodeScenarioLink(AT_200_MS, null, { opensSummary: true }))
+
+test.for([
+  ['its link asks for it', '?autoplay=yes', [OPEN_SUMMARY, PAUSE], 'summary'],
+  ['an option asks for it', '?summary=yes&from=100', [load(THREE_SERVERS)], 'summary'],
+  ['an option declines it', '?summary=no', [OPEN_SUMMARY], null],
+  ['an option moves the start', '?from=100', [OPEN_SUMMARY], null],
+  ['the host page seeks', '', [OPEN_SUMMARY, seek(50)], null],
+  ['the host page loads another scenario', '', [OPEN_SUMMARY, load(THREE_SERVERS)], null],
+  ['a lesson has no summary', '?summary=yes', [load('#/learn/two-leaders')], null],
+] as const)('whether the summary shows if %s', async ([, query, commands, dialog]) => {
+  closeDialog()
+  const messages = await send(['show', ...commands], query)
+  expect(uiStore.getState().dialog).toBe(dialog)
+  expect(messages.map(({ type }) => type)).not.toContain('playing')
 })

@@ -12,13 +12,15 @@ import {
   adoptLinkSpeed,
   describeMissingStage,
   getLinkIntroduction,
+  openOnSummary,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from '#services/sharing/link-introduction.ts'
 import { offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { showSavedAnswers } from '#services/sharing/saved-answers.ts'
+import { getSeenSummaryStore } from '#services/summary/open-summary.ts'
 import { getErrorMessage } from '#services/ui-state/errors.ts'
-import { setToast, showToast } from '#services/ui-state/ui-store.ts'
+import { closeDialog, setToast, showToast, uiStore } from '#services/ui-state/ui-store.ts'
 import { type EmbedContent, loadEmbedContent } from './embed-content.ts'
 import {
   executeHostPageCommand,
@@ -125,7 +127,10 @@ export class EmbedSession {
   private async executeNow(command: HostCommand): Promise<string | null> {
     if (command.whitewater !== 'load') {
       const error = await executeHostPageCommand(this.run, command, this.post)
-      if (error === null && PLAYBACK_COMMANDS.includes(command.whitewater)) this.isWaitingToPlay = false
+      if (error === null && PLAYBACK_COMMANDS.includes(command.whitewater)) {
+        this.isWaitingToPlay = false
+        if (command.whitewater !== 'pause') closeSummary(this.run)
+      }
       return error
     }
     const { src } = command
@@ -160,8 +165,13 @@ export class EmbedSession {
   /** Replaces the run with one for `content`, which plays if that did. Resolves when it can be drawn or has failed. */
   private async show(content: EmbedContent, fragment: string): Promise<void> {
     this.isWaitingToPlay ||= this.run !== null && isPlayingOn(this.run)
+    closeSummary(this.run)
     this.closeRun?.()
     const run = startPausedRun(content, this.startWorker)
+    if (content.linkOptions.opensSummary) {
+      this.isWaitingToPlay = false
+      openOnSummary(run)
+    }
     const stopForwarding = forwardEventsToHostPage(run, this.post)
     this.closeRun = () => {
       stopForwarding()
@@ -183,6 +193,13 @@ export class EmbedSession {
     showToast(notice)
     this.post('warning', { sentence: notice })
   }
+}
+
+/** Closes the summary, if it is open. The run stays where it is, even if the reader has played a part before. */
+function closeSummary(run: Run | null): void {
+  if (run === null || uiStore.getState().dialog !== 'summary') return
+  getSeenSummaryStore(run).setState({ origin: null })
+  closeDialog()
 }
 
 /**

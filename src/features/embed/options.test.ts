@@ -9,6 +9,7 @@ describe('parseEmbedOptions', () => {
       hasLogs: true,
       panel: null,
       autoplay: false,
+      opensSummary: null,
       from: null,
       to: null,
       host: null,
@@ -28,13 +29,14 @@ describe('parseEmbedOptions', () => {
 
   test('reads every option', () => {
     const query =
-      '?theme=dark&controls=no&logs=no&panel=variables&autoplay=yes&from=100&to=250.5&host=https://example.org&slide=yes'
+      '?theme=dark&controls=no&logs=no&panel=variables&autoplay=yes&summary=no&from=100&to=250.5&host=https://example.org&slide=yes'
     expect(parseEmbedOptions(query)).toEqual({
       theme: 'dark',
       hasControls: false,
       hasLogs: false,
       panel: 'variables',
       autoplay: true,
+      opensSummary: false,
       from: 100,
       to: 250.5,
       host: 'https://example.org',

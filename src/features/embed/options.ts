@@ -18,6 +18,8 @@ export interface EmbedOptions {
   readonly panel: (typeof PERSISTENT_DEBUGGER_TABS)[number] | null
   /** Whether playback starts when the iframe first becomes visible. */
   readonly autoplay: boolean
+  /** Whether a scenario opens on its summary, or `null` to do as its link says. */
+  readonly opensSummary: boolean | null
   /** Start and end of playback in simulated milliseconds. `null` means no limit. */
   readonly from: number | null
   readonly to: number | null
@@ -47,6 +49,7 @@ export function parseEmbedOptions(query: string): EmbedOptions {
     return parsed ?? null
   }
   const from = read('from', parseMillis)
+  const summary = read('summary', yesOrNo)
   const parseEndTime = (text: string) => (Number(text) > (from ?? 0) ? parseMillis(text) : undefined)
   return {
     theme: read('theme', oneOf(['light', 'dark'])),
@@ -54,6 +57,7 @@ export function parseEmbedOptions(query: string): EmbedOptions {
     hasLogs: read('logs', yesOrNo) !== 'no',
     panel: read('panel', oneOf(PERSISTENT_DEBUGGER_TABS)),
     autoplay: read('autoplay', yesOrNo) === 'yes',
+    opensSummary: summary && summary === 'yes',
     from,
     to: read('to', parseEndTime),
     host: read('host', (text) => (isOrigin(text) ? text : undefined)),

@@ -8,7 +8,7 @@ const SCRIPT_URL = new URL(
 )
 
 /** The attributes that are passed to the iframe as query parameters. */
-const OPTIONS = ['theme', 'lang', 'controls', 'logs', 'panel', 'autoplay', 'from', 'to']
+const OPTIONS = ['theme', 'lang', 'controls', 'logs', 'panel', 'autoplay', 'summary', 'from', 'to']
 
 /** The events with which the iframe reports that loading has succeeded or failed. */
 const LOAD_EVENTS = ['ready', 'error']

@@ -26,7 +26,7 @@ import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { formatInteger } from '#ui/components/format.ts'
-import { useRun } from '#ui/components/hooks/run-context.ts'
+import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { EmbedSection } from '#ui/sharing/EmbedSection.tsx'
@@ -36,6 +36,7 @@ import { SpeakerNotesChoice } from '#ui/sharing/SpeakerNotesChoice.tsx'
 import { usePresentChoice } from '#ui/sharing/use-present-choice.tsx'
 import { WebPageSection } from '#ui/sharing/WebPageSection.tsx'
 import { LinkIntroductionFields } from './LinkIntroductionFields.tsx'
+import { describeLinkOpening, getLinkOpening, LinkOpeningChoice } from './LinkOpeningChoice.tsx'
 
 /** The dialog that saves an image or a video, which lessons and comparisons have too. */
 export const ExportDialog = () => (
@@ -57,6 +58,8 @@ export function ShareDialog() {
   }
   const [includesNotes, setIncludesNotes] = useState(false)
   const { scenario } = run.state.getState()
+  const opening = useRunState(() => getLinkOpening(run, draft.opening))
+  const description = useRunState(() => describeLinkOpening(run, opening))
   // Re-render when the address that `buildPublicUrl` uses changes.
   useLinkReach()
   const { url, presentChoice } = usePresentChoice(fragment && buildPublicUrl(fragment))
@@ -65,28 +68,29 @@ export function ShareDialog() {
     // Pause, so that the position stays the one in the link.
     pausePlayback(run)
     let isCanceled = false
-    void trackWork(findLinkFragment(run, draft)).then((encoded) => {
+    void trackWork(findLinkFragment(run, { ...draft, opening })).then((encoded) => {
       if (!isCanceled) setFragment(encoded)
     })
     return () => {
       isCanceled = true
     }
-  }, [run, draft])
+  }, [run, draft, opening])
   return (
     <DialogFrame
       title={t('Share')}
-      description={joinSentences(
-        draft.hasLeadIn
-          ? t('The link opens the same cluster and plays up to this moment.')
-          : t('The link opens the same cluster at the same moment.'),
-        describeLeftOutActions(),
-      )}
+      description={joinSentences(description, describeLeftOutActions())}
       shape="small"
     >
       <LinkField url={url} detail={presentChoice}>
         <CopyButton url={url} />
       </LinkField>
       {isTooLong && <LongLinkWarning url={url} />}
+      <LinkOpeningChoice
+        opening={opening}
+        title={getSharedTitle(run, draft)}
+        note={draft.note}
+        onChange={(chosen) => changeDraft({ ...draft, opening: chosen })}
+      />
       <ShareOption icon={MessageSquareText} title={t('Add a title or note')} isPreferred={startsWithText}>
         <LinkIntroductionFields
           draft={draft}
@@ -96,7 +100,7 @@ export function ShareDialog() {
       </ShareOption>
       {hasStepNotes(scenario) && <SpeakerNotesChoice isChecked={includesNotes} onChange={setIncludesNotes} />}
       <WebPageSection
-        getDocument={() => createScenarioPage(run, draft)}
+        getDocument={() => createScenarioPage(run, { ...draft, opening })}
         isPreferred={isTooLong}
         onSaveFile={() => void downloadSharedScenario(run, includesNotes)}
       />
@@ -117,11 +121,13 @@ export function ShareDialog() {
 /**
  * Resolves to the link's URL fragment, which normally encodes the scenario. But the app may be running as a web page
  * that was saved with this very scenario and position, and then published. The link is then that page's own, unless it
- * has to carry another introduction.
+ * has to carry another introduction, or to open elsewhere.
  */
 async function findLinkFragment(run: Run, draft: LinkIntroductionDraft): Promise<string> {
   const pageLink = await findPageScenario(await waitForScenarioToExport(run), getEnteredIntroduction(run))
-  return pageLink?.isSame ? pageLink.fragment : encodeRunLink(run, draft)
+  return pageLink?.isSame && pageLink.opening === draft.opening
+    ? pageLink.fragment
+    : encodeRunLink(run, draft)
 }
 
 function getSharedTitle(run: Run, draft: LinkIntroductionDraft): string {

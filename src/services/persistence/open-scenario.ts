@@ -25,9 +25,12 @@ import { createRandomId } from './random.ts'
 import type { DocumentSaveResult } from './repository.ts'
 import { createSaveFailureNotifier } from './save-warning.ts'
 import {
+  decodeIntroduction,
+  encodeIntroduction,
   getIntroductionVersion,
   type LinkIntroductionDraft,
   type SavedScenario,
+  type StoredIntroduction,
   scenarioRepository,
   serializeEditJournal,
   serializeScenarioCompact,
@@ -54,7 +57,7 @@ interface SaveState {
   savedAt: number
   /** The journal that the repository has been given, or `null` if there is something else that it lacks. */
   savedJournal: string | null
-  introduction: LinkIntroductionDraft | undefined
+  introduction: StoredIntroduction | undefined
   introductionVersion: VersionVector
   /** Called whenever a saved scenario has been reopened. */
   onReopen?: () => void
@@ -82,17 +85,23 @@ export function getOpenScenarioLink(run: Run): ScenarioLink | null {
 }
 
 /** Returns what the user has entered to introduce the run's links, if anything. */
-export const getEnteredIntroduction = (run: Run): LinkIntroductionDraft | undefined =>
-  getSaveState(run).introduction
+export function getEnteredIntroduction(run: Run): LinkIntroductionDraft | undefined {
+  const { introduction } = getSaveState(run)
+  return introduction && decodeIntroduction(introduction)
+}
 
 /** Keeps an introduction with the run's scenario, and saves it as an edit would be. */
-export function saveEnteredIntroduction(run: Run, introduction: LinkIntroductionDraft): void {
+export function saveEnteredIntroduction(run: Run, draft: LinkIntroductionDraft): void {
   const saveState = getSaveState(run)
   const introductionVersion = addEdit(
     saveState.introductionVersion,
     Math.max(Date.now(), saveState.savedAt + 1),
   )
-  Object.assign(saveState, { introduction, introductionVersion, savedJournal: null })
+  Object.assign(saveState, {
+    introduction: encodeIntroduction(draft),
+    introductionVersion,
+    savedJournal: null,
+  })
   saveOpenScenario(run)
 }
 

@@ -8,12 +8,36 @@ import { upgradeJournal } from '../compatibility/journals.ts'
 import { DocumentRepository } from './repository.ts'
 import { isNumberRecord, pickNewer, type VersionVector } from './version-vector.ts'
 
+/** Where a link opens: at the shared position, a little before it to play up to it, or on the summary up to it. */
+export type LinkOpening = 'moment' | 'leadIn' | 'summary'
+
 /** What the user has entered under Share to introduce a run's links. */
 export interface LinkIntroductionDraft {
   readonly title: string
   readonly note: string
-  /** Whether the link starts a little before the shared position and plays up to it. */
+  readonly opening: LinkOpening
+}
+
+/** A draft as it is stored. Version 2.0 knows only `hasLeadIn`. */
+export interface StoredIntroduction extends Omit<LinkIntroductionDraft, 'opening'> {
   readonly hasLeadIn: boolean
+  readonly opensSummary?: true
+}
+
+export const encodeIntroduction = ({ opening, ...text }: LinkIntroductionDraft): StoredIntroduction => ({
+  ...text,
+  hasLeadIn: opening === 'leadIn',
+  ...(opening === 'summary' && { opensSummary: true }),
+})
+
+export function decodeIntroduction({
+  title,
+  note,
+  hasLeadIn,
+  opensSummary,
+}: StoredIntroduction): LinkIntroductionDraft {
+  if (hasLeadIn) return { title, note, opening: 'leadIn' }
+  return { title, note, opening: opensSummary ? 'summary' : 'moment' }
 }
 
 /** An edited scenario as stored in the browser: its edit journal, plus a summary for listing it. */
@@ -39,7 +63,7 @@ export interface SavedScenario {
    */
   readonly engine?: number
   /** Missing unless the user has entered one. */
-  readonly introduction?: LinkIntroductionDraft | undefined
+  readonly introduction?: StoredIntroduction | undefined
   /** Missing up to version 2.0. Read it with `getIntroductionVersion`. */
   readonly introductionVersion?: VersionVector | undefined
 }

@@ -1,6 +1,7 @@
-// How a link to a position in a run introduces that position to its recipient. There are three ways:
+// How a link to a position in a run introduces that position to its recipient. There are four ways:
 // - A title and a note from the sender.
 // - A lead-in, if the sender chose one: the link opens a little earlier and plays up to the shared position.
+// - The summary, if the sender chose that instead.
 // - A walkthrough: on request, the run plays from its start up to the shared position. It is offered only if a beat
 //   comes before that position.
 
@@ -12,7 +13,9 @@ import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { AUTO_RATES, findSelectedServer } from '#engine/client/run/state.ts'
-import { autoplay, cancelQueuedMoves } from '../actions/playback.ts'
+import { autoplay, cancelQueuedMoves, pausePlayback } from '../actions/playback.ts'
+import { getWhyPlaceCountStore } from '../actions/why.ts'
+import { openDialog } from '../ui-state/ui-store.ts'
 import { getLinkIntroductionStore, type LinkIntroduction } from './link-state.ts'
 import { showSavedAnswers } from './saved-answers.ts'
 
@@ -29,6 +32,21 @@ export function getLinkIntroduction(link: { readonly scenario: Scenario } & Link
 export function showLinkIntroduction(run: Run, introduction: LinkIntroduction | null): void {
   const hasText = introduction !== null && (introduction.title !== '' || introduction.note !== '')
   getLinkIntroductionStore(run).setState({ introduction: hasText ? introduction : null })
+}
+
+/**
+ * Pauses, and opens the summary as soon as a page shows the run, since it would close again before that. It does not wait for the
+ * seek to the shared position, which is what the sender has chosen not to show first.
+ */
+export function openOnSummary(run: Run): void {
+  pausePlayback(run)
+  const places = getWhyPlaceCountStore(run)
+  if (places.getState() > 0) return openDialog('summary')
+  const { openCount } = run.state.getState()
+  const unsubscribe = places.subscribe(() => {
+    unsubscribe()
+    if (run.state.getState().openCount === openCount) openDialog('summary')
+  })
 }
 
 /** Switches to the sender's playback speed, if the link has one that the Speed menu offers. No link plays at a constant speed. */

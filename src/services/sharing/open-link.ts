@@ -26,6 +26,7 @@ import {
   adoptLinkSpeed,
   describeMissingStage,
   getLinkIntroduction,
+  openOnSummary,
   playUpToSharedMoment,
   showLinkIntroduction,
 } from './link-introduction.ts'
@@ -62,6 +63,7 @@ export async function openScenarioLink(run: Run, link: ScenarioLink, signal?: Ab
   setReplayMismatchWarning(run, describeScenarioLinkChanges(link.source, scenario) || null)
   showLinkIntroduction(run, introduction)
   if (link.source.kind === 'encoded' && link.comparison === null) void offerWalkthrough(run, sharedView)
+  if (decoded.opensSummary && leadIn === null && link.comparison === null) openOnSummary(run)
   void displayed.then(() => {
     if (!hasReachedOpeningPosition(run, scenario)) return
     if (leadIn !== null) return playUpToSharedMoment(run, sharedView)

@@ -1,7 +1,8 @@
 import { dequal } from 'dequal'
 import { encodeScenarioLink } from '#core/scenario/link.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
-import type { LinkIntroductionDraft } from '../persistence/scenario-repository.ts'
+import type { LinkOptions } from '#core/scenario/scenario-codec.ts'
+import type { LinkIntroductionDraft, LinkOpening } from '../persistence/scenario-repository.ts'
 import { getPageDocument } from '../routing/page-document.ts'
 import { getScenarioLink, parseRoute } from '../routing/routes.ts'
 import { loadLinkedScenario } from './library-links.ts'
@@ -13,6 +14,7 @@ interface PageScenarioLink {
   readonly fragment: string
   /** Whether the page opens on the position, beat and selection to share, and with any introduction that was entered. */
   readonly isSame: boolean
+  readonly opening: LinkOpening
 }
 
 /**
@@ -38,6 +40,12 @@ export async function findPageScenario(
   // If the page gives no `skip`, the time decides.
   const isSameMoment = dequal({ ...savedView, skip: savedView.skip ?? view.skip }, view)
   const { title = '', note = '' } = saved
-  const hasSameIntroduction = entered === undefined || dequal(entered, { title, note, hasLeadIn: false })
-  return { fragment: link.fragment, isSame: isSameMoment && hasSameIntroduction }
+  const opening = readOpening(saved)
+  const hasSameIntroduction = entered === undefined || dequal(entered, { title, note, opening })
+  return { fragment: link.fragment, isSame: isSameMoment && hasSameIntroduction, opening }
+}
+
+function readOpening({ leadIn, opensSummary }: LinkOptions): LinkOpening {
+  if (leadIn) return 'leadIn'
+  return opensSummary ? 'summary' : 'moment'
 }

@@ -10,7 +10,13 @@ import { askWhyAbout, openWhy, setOwnSelection } from '../actions/why.ts'
 import { isQuestionOpen } from '../lesson-player/questions.ts'
 import { isStandaloneSimulator } from '../routing/navigation.ts'
 import { isDebuggerOpen } from '../ui-state/debugger-visibility.ts'
-import { activeComparison, isPresenting, openDialog, selectSidePanelTab } from '../ui-state/ui-store.ts'
+import {
+  activeComparison,
+  isPresenting,
+  openDialog,
+  selectSidePanelTab,
+  uiStore,
+} from '../ui-state/ui-store.ts'
 
 /** Returns the store of the question that *Ask* is to expand. The panel resets it to `null` once it has. */
 export const getRequestedQuestionStore = memoizePerRun(() => createStore<AskQuestion | null>(() => null))
@@ -39,9 +45,15 @@ export async function showSavedAnswers(
   if (ask !== undefined && mayReopenAsk(run)) askClusterQuestion(run, ask)
 }
 
-/** Dialogs belong to the whole app, so the simulator's saved work must not open *Ask* over homework or another page. */
+/**
+ * Dialogs belong to the whole app, so the simulator's saved work must not open *Ask* over homework or another page.
+ * Nor may it take the place of the summary that a link opens on.
+ */
 const mayReopenAsk = (run: Run): boolean =>
-  isStandaloneSimulator() && activeComparison() === null && !isQuestionOpen(run)
+  isStandaloneSimulator() &&
+  activeComparison() === null &&
+  !isQuestionOpen(run) &&
+  uiStore.getState().dialog !== 'summary'
 
 /** Opens *Ask* with a question expanded: in the debugger if that is on screen, and otherwise in a dialog. */
 export function askClusterQuestion(run: Run, question: AskQuestion): void {

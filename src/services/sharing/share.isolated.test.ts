@@ -174,7 +174,7 @@ describe('a link with an introduction', () => {
     vi.stubGlobal('matchMedia', () => ({ matches: reducesMotion }))
     seekToTime(run, millis(ms))
     await port.respondToAll()
-    const draft = { title: ' The first election ', note: 'Watch S3.', hasLeadIn: true }
+    const draft = { title: ' The first election ', note: 'Watch S3.', opening: 'leadIn' } as const
     const link = await respondUntil(encodeRunLink(run, draft))
     seekToStart(run)
     await port.respondToAll()

@@ -13,7 +13,7 @@ import { fetchStateHash } from './open-link.ts'
 import { getSharedName } from './shared-name.ts'
 
 /** The draft of a plain link, which opens directly at the shared position, with no title or note. */
-export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', hasLeadIn: false }
+export const NO_INTRODUCTION: LinkIntroductionDraft = { title: '', note: '', opening: 'moment' }
 
 /**
  * Returns the introduction that the run's links carry: the one that the user has entered, or else the title and note
@@ -29,10 +29,11 @@ export function getIntroductionDraft(run: Run): LinkIntroductionDraft {
 }
 
 /** Returns an introduction as a link to the displayed position stores it. */
-export const toLinkOptions = (run: Run, { title, note, hasLeadIn }: LinkIntroductionDraft): LinkOptions => ({
+export const toLinkOptions = (run: Run, { title, note, opening }: LinkIntroductionDraft): LinkOptions => ({
   title: sanitizeDisplayName(title),
   note: sanitizeDisplayName(note),
-  ...(hasLeadIn && { leadIn: chooseLeadIn(run) }),
+  ...(opening === 'leadIn' && { leadIn: chooseLeadIn(run) }),
+  ...(opening === 'summary' && { opensSummary: true }),
 })
 
 /**

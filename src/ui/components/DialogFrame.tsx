@@ -2,6 +2,7 @@ import { Dialog } from '@base-ui/react/dialog'
 import { X } from 'lucide-react'
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react'
 import { t } from '#core/i18n/translate.ts'
+import { isEmbedded } from '#services/routing/navigation.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
 import { Button } from './Button.tsx'
 import { useIsSmallScreen } from './hooks/browser.ts'
@@ -43,7 +44,10 @@ export function DialogFrame({ title, description, shape, footer, initialFocus, c
         <Dialog.Popup
           className={`dialog ${shape}`}
           ref={popup}
-          initialFocus={() => initialFocus?.() ?? body.current ?? popup.current}
+          // An embed that opens on a dialog must not take the focus from the page around it.
+          initialFocus={() =>
+            (!isEmbedded() || document.hasFocus()) && (initialFocus?.() ?? body.current ?? popup.current)
+          }
           // The page restores the focus by itself when the dialog closes (see `useFocusRecovery`).
           finalFocus={false}
         >

@@ -17,8 +17,8 @@ export async function copyComparisonLink(comparison: RunComparison): Promise<voi
 
 async function createComparisonLink({ original, variant }: RunComparison): Promise<string> {
   pausePlayback(original)
-  // A comparison opens at the shared time, so it has no lead-in.
-  const draft = { ...getIntroductionDraft(original), hasLeadIn: false }
+  // A comparison opens at the shared time, so it has no lead-in or summary.
+  const draft = { ...getIntroductionDraft(original), opening: 'moment' } as const
   const originalLink = await encodeRunLink(original, draft)
   const { view, ...scenario } = getScenarioForExport(variant)
   const variantLink = await encodeScenarioLink({ ...scenario, view: { ...view, selection: null } }, null)
