@@ -127,7 +127,6 @@ test('the clicker leads from a part to the summary, the slide and the next one, 
   await renderApp(`#/learn/${id}/1`)
   await press('p')
   const run = getActiveViewRun() ?? expect.unreachable()
-  if (screen.queryByRole('button', { name: 'Open the speaker window' })) await press('{PageDown}')
   await chooseFromMenu('Tools', 'Summary')
   await playFirstPart()
   expect(hasWayBack()).toBe(true)

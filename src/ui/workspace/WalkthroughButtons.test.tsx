@@ -25,7 +25,7 @@ import {
 import { loadScenarioFromSessionStorage } from '#services/persistence/tab-state.ts'
 import { parseScenarioLink } from '#services/routing/routes.ts'
 import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
-import { offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
+import { advanceWalkthrough, offerWalkthrough } from '#services/sharing/link-walkthrough.ts'
 import { openScenarioLink, restoreLinkIntroduction } from '#services/sharing/open-link.ts'
 import { useRun } from '../components/hooks/run-context.ts'
 import { useKeyboardCommands } from '../components/keyboard/use-keyboard-commands.ts'
@@ -104,9 +104,12 @@ test('the end of the walkthrough offers to continue, which plays on past the sha
 
 test('stepping through the walkthrough ends at the shared position, and can then start over', async () => {
   setReducedMotion(true)
-  await renderLink(ELECTION, 15)
-  const times: number[] = []
-  for (const label of ['Step through', 'Next step', 'Next step', 'Next step', 'Start over']) {
+  const run = await renderLink(ELECTION, 15)
+  // As the summary's Step through does.
+  act(() => advanceWalkthrough(run))
+  await wait()
+  const times = [readTimeMs()]
+  for (const label of ['Next step', 'Next step', 'Next step', 'Start over']) {
     await click(label)
     times.push(readTimeMs())
   }
