@@ -104,7 +104,10 @@ export class Account implements SimulationObserver {
     this.world = world
     this.checker = new RunChecker(world)
     world.observer = this
-    for (const { server } of world.hosts) this.lives.observe(server, NO_EVENT, false)
+    for (const { server } of world.hosts) {
+      this.lives.observe(server, NO_EVENT, false)
+      this.noteVotedFor(server)
+    }
     const { initialViolation } = this.checker
     if (initialViolation === null) return
     this.violations.push({ ...initialViolation, after: this.position() })
@@ -156,6 +159,8 @@ export class Account implements SimulationObserver {
         return void this.preVoteStarts.set(fact.server, this.positionBeforeEvent())
       case 'BecameCandidate':
         return this.noteCampaign(fact)
+      case 'VariableEdited':
+        return this.noteVotedFor(this.serverOf(fact.server))
       case 'VoteGranted':
         return this.noteVote(fact)
       case 'VoteRefused':
@@ -208,8 +213,13 @@ export class Account implements SimulationObserver {
     const isCutOff = cluster.servers.some((own) => own.id === server && !canServerReachQuorum(cluster, own))
     const start = (why === 'PreVotes' && this.preVoteStarts.get(server)) || this.positionBeforeEvent()
     this.campaigns.push({ event, server, term, start, isCutOff })
-    if (this.serverOf(server).votedFor === server)
-      this.votes.push({ event, term, voter: server, candidate: server, yieldsToTerm: false })
+    this.noteVotedFor(this.serverOf(server))
+  }
+
+  /** Notes a vote that no RequestVote asked for: a candidate's own, or one from the initial state or an edit. */
+  private noteVotedFor({ id: voter, currentTerm: term, votedFor: candidate }: Server): void {
+    if (candidate !== null)
+      this.votes.push({ event: this.world.event, term, voter, candidate, yieldsToTerm: false })
   }
 
   private noteVote({ server: voter, candidate, term, isRepeat, logs }: FactOfKind<'VoteGranted'>): void {

@@ -3,14 +3,17 @@
 
 import { logIndex, type ServerId, type Term } from '#core/base/ids.ts'
 import { areEntriesEqual, countUnchangedLogEntries } from '#core/check/observed-state.ts'
+import { type Configuration, NO_CONFIGURATION } from '#core/raft/model/configuration.ts'
 import { copyLog, emptyLog, entriesBetween, entryAt, type Log, type LogEntry } from '#core/raft/model/log.ts'
-import type { Server } from '#core/raft/model/server.ts'
+import { currentConfiguration, type Server } from '#core/raft/model/server.ts'
 
 /** One entry, in all the logs that have had it. */
 export interface EntryLife {
   readonly entry: LogEntry
   /** The leader that appended it, or `null` if it came from the initial state or an edit. */
   readonly author: ServerId | null
+  /** The configuration of the first server that had it, at that time. */
+  configuration: Configuration
   /** For each server that has had it, the event in which it first did. */
   readonly gotIn: Map<ServerId, number>
   /** When a server's commitIndex first covered it, and that server's term then. */
@@ -29,9 +32,12 @@ export interface LogChange {
 export const isCommittedBy = ({ commit }: EntryLife, eventCount: number): boolean =>
   commit !== null && commit.event < eventCount
 
-/** Whether a log has an entry. Its snapshot has the committed ones. */
+/**
+ * Whether a log has an entry. Its snapshot has the committed ones, and all those of its last term, which a bug may
+ * compact before they are committed.
+ */
 export function holds(log: Log, { entry, commit }: EntryLife): boolean {
-  if (entry.index <= log.lastCompactedIndex) return commit !== null
+  if (entry.index <= log.lastCompactedIndex) return commit !== null || entry.term === log.lastCompactedTerm
   return entry.index <= log.length && areEntriesEqual(entryAt(log, entry.index), entry)
 }
 
@@ -67,13 +73,14 @@ export class EntryLives {
     const lives = this.byIndex[entry.index] as EntryLife[]
     let life = lives.find((known) => areEntriesEqual(known.entry, entry))
     if (life === undefined) {
-      life = { entry, author, gotIn: new Map(), commit: null }
+      life = { entry, author, configuration: NO_CONFIGURATION, gotIn: new Map(), commit: null }
       lives.push(life)
     }
     return life
   }
 
-  private compareLogs({ id, log, role }: Server, old: Log, event: number, isErasing: boolean): void {
+  private compareLogs(server: Server, old: Log, event: number, isErasing: boolean): void {
+    const { id, log } = server
     const unchanged = Math.min(old.length, countUnchangedLogEntries(log, old))
     // A leader's snapshot can also replace entries that were never committed.
     const firstAtRisk =
@@ -82,8 +89,16 @@ export class EntryLives {
       for (const life of this.byIndex[index] ?? [])
         if (holds(old, life) && !holds(log, life))
           this.changes.push({ kind: isErasing ? 'erased' : 'lost', event, server: id, life })
-    for (const entry of entriesBetween(log, logIndex(unchanged + 1), logIndex(log.length))) {
+    this.noteAdded(server, entriesBetween(log, logIndex(unchanged + 1), logIndex(log.length)), old, event)
+  }
+
+  private noteAdded(server: Server, entries: readonly LogEntry[], old: Log, event: number): void {
+    const { id, role } = server
+    for (const entry of entries) {
       const life = this.lifeOf(entry, role === 'leader' ? id : null)
+      // An edit can replace earlier entries, and leave this one as it was.
+      if (holds(old, life)) continue
+      if (life.gotIn.size === 0) life.configuration = currentConfiguration(server)
       if (!life.gotIn.has(id)) life.gotIn.set(id, event)
       this.changes.push({ kind: 'added', event, server: id, life })
     }

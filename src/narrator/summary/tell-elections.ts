@@ -21,9 +21,11 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
   const latest = greatest(leaders.toReversed(), ({ term }) => term)
   const listVotes = (term: SummaryPanel['term'] | undefined) => {
     const votes = account.votes.filter((vote) => vote.term === term && vote.event < part.to.eventCount)
-    return term && votes.length > 0
-      ? { term, votes: votes.map(({ voter, candidate }) => ({ voter, candidate })) }
-      : null
+    // A vote can be noted again, as when a server has forgotten it.
+    const distinct = new Map(
+      votes.map(({ voter, candidate }) => [`${voter} ${candidate}`, { voter, candidate }]),
+    )
+    return term && votes.length > 0 ? { term, votes: [...distinct.values()] } : null
   }
 
   const isUnderLeader =

@@ -8,7 +8,7 @@ import { hasQuorum, listLearners } from '#core/raft/model/configuration.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
-import { type EntryLife, isCommittedBy, type LogChange } from './entry-lives.ts'
+import { type EntryLife, holds, isCommittedBy, type LogChange } from './entry-lives.ts'
 import { AT_END, type Line, line, type PartView, sortIds } from './line.ts'
 import { listFacts, within } from './parts.ts'
 
@@ -59,12 +59,18 @@ function tellUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
   const { part, world, facts, name } = view
   const open = added.filter(({ life }) => !isCommittedBy(life, part.to.eventCount))
   const held = listFacts(facts, 'CommitHeld')
+  const leader = findLeaderHost(world.hosts)?.server
   const classify = (life: EntryLife) => {
     const { author, entry } = life
     const holders = listHolders(view, life)
-    const { server } = (findLeaderHost(world.hosts) ?? world.hostOf(holders[0] as ServerId)) as Host
-    if (hasQuorum(currentConfiguration(server), (id) => holders.includes(id))) {
-      const isHeld = held.some(({ index, term }) => entry.index <= index && entry.term < term)
+    // A leader without the entry may have other voters than those that the entry needs.
+    const isOnLeader = leader !== undefined && holds(leader.log, life)
+    const configuration = isOnLeader ? currentConfiguration(leader) : life.configuration
+    if (hasQuorum(configuration, (id) => holders.includes(id))) {
+      const isHeld = held.some(
+        ({ server, index, term }) =>
+          entry.index <= index && entry.term < term && holds((world.hostOf(server) as Host).server.log, life),
+      )
       return { id: 'reachesMajority', isHeld } as const
     }
     if (author === null) return { id: 'uncommitted' } as const
