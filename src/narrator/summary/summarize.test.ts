@@ -1,0 +1,85 @@
+// @module-tag long/completeness
+
+import { range } from 'd3-array'
+import { expect, test } from 'vitest'
+import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { formatSummaryText, SENTENCES, type SummaryClaim } from './sentences.ts'
+import type { RunSummary, SummaryPanel } from './summary.ts'
+import { listClaims, listSummaryProblems, type RunToSummarize, summarize } from './testing/check-summary.ts'
+import { EXAMPLES } from './testing/examples.ts'
+import { BUILT_IN_RUNS, createRunToSummarize, endRunAt, loadLinkedRun } from './testing/runs.ts'
+
+const listProblems = (run: RunToSummarize): string[] => listSummaryProblems(summarize(run), run)
+
+test('the panels of Figure 8 follow its five leaders', async () => {
+  const run = await loadLinkedRun('figure-8-directed')
+  expect(listProblems(run)).toEqual([])
+  expect(summarize(run).panels.map(({ heading }) => heading)).toEqual(
+    [3, 1, 5, 1, 5].map((server, i) => ({ id: 'leads', server, term: i + 1 })),
+  )
+})
+
+test('a write that survives its leader is explained by the refused vote', async () => {
+  const run = await loadLinkedRun('write-survives')
+  const summary = summarize(run)
+  expect(listSummaryProblems(summary, run)).toEqual([])
+  expect(listClaims(summary).find(({ id }) => id === 'refusedForLog')).toMatchObject({
+    server: 3,
+    servers: [1],
+    entry: { command: { key: 'x', value: '1' } },
+  })
+  expect(summary.outcome).toMatchObject([{ id: 'areSafe', commands: [{ serial: 1 }] }])
+})
+
+test('the oracles reject a summary that has been tampered with', async () => {
+  const run = await loadLinkedRun('figure-8-directed')
+  const summary = summarize(run)
+  const last = summary.panels.at(-1) as SummaryPanel
+  const check = (changes: Partial<RunSummary>) =>
+    listSummaryProblems({ ...summary, ...changes }, run).join('\n')
+  const checkLast = (changes: Partial<SummaryPanel>) =>
+    check({ panels: summary.panels.with(-1, { ...last, ...changes }) })
+  const falsehood: SummaryClaim = { id: 'noLogChanges' }
+
+  expect(checkLast({ sentences: [...last.sentences, falsehood] })).toBe(
+    `panel 5: false noLogChanges: ${formatSummaryText([falsehood])}`,
+  )
+  expect(checkLast({ sentences: last.sentences.filter(({ id }) => id !== 'erased') })).toMatch(
+    'omits the removal',
+  )
+  expect(checkLast({ sentences: last.sentences.toReversed() })).toMatch('out of order')
+  expect(checkLast({ newEntries: [] })).toBe('panel 5: wrong newEntries')
+  expect(check({ panels: summary.panels.slice(1) })).toMatch('omits the leader S3 in term 1')
+  expect(check({ outcome: [] })).toMatch('omits the outcome')
+})
+
+test.for(Object.entries(EXAMPLES))('a summary is true and complete when %s', ([, setup]) => {
+  expect(listProblems(endRunAt(setup))).toEqual([])
+})
+
+test.for(splitByTestSize(BUILT_IN_RUNS, 12))(
+  'the summary of %s is true and complete',
+  { tags: 'sized' },
+  ([, run]) => {
+    expect(listProblems(run)).toEqual([])
+  },
+)
+
+const listSeeds = (count: number): number[] => range(count).map((i) => (FUZZ_SEED - 1) * count + i)
+
+test.for(listSeeds(byTestSize({ quick: 4, full: 120, long: 3000 })))(
+  'the summary of random run %i is true and complete',
+  { tags: 'sized' },
+  async (seed) => {
+    expect(listProblems(await createRunToSummarize(seed))).toEqual([])
+  },
+)
+
+test('the built-in runs and the examples try the oracle of every claim', { tags: 'slow' }, () => {
+  const runs = [
+    ...BUILT_IN_RUNS.map(([, run]) => run),
+    ...Object.values(EXAMPLES).map((setup) => endRunAt(setup)),
+  ]
+  const seen = new Set<string>(runs.flatMap((run) => listClaims(summarize(run)).map(({ id }) => id)))
+  expect(Object.keys(SENTENCES).filter((id) => !seen.has(id))).toEqual([])
+})
