@@ -50,6 +50,7 @@ import {
 import { type Budget, printRow, report } from './common/report.ts'
 import { CROWDED, STEADY } from './common/scenarios.ts'
 import { measureTyping } from './editor-metrics.ts'
+import { measureSummary } from './summary-metrics.ts'
 import { measureWaits } from './waits/waits.ts'
 
 /** The parts of the benchmark, by the name that selects each on the command line. */
@@ -62,6 +63,7 @@ const SECTIONS = {
   dragging: measureDragging,
   answers: measureAnswers,
   directing: measureDirecting,
+  summary: (): Promise<void> => measureSummary(browser, current),
   cpu: measureCpu,
   idle: measureIdleWork,
   memory: measureMemory,
