@@ -74,6 +74,10 @@ const WORDS: Partial<Record<SummaryClaimId, number>> = {
   omitsFaults: 8,
   lacksMajority: 8,
   partition: 2,
+  splitVote: 10,
+  wins: 8,
+  refusedForLeader: 9,
+  committedOn: 5,
   refusedForVote: 8,
   reports: 8,
 }

@@ -48,7 +48,7 @@ export const formatSummaryClaim = (claim: SummaryClaim): SentencePart[] =>
 export const formatSummaryText = (claims: readonly SummaryClaim[]): string =>
   joinSentences(...claims.map((claim) => formatSentenceParts(formatSummaryClaim(claim))))
 
-/** An entry in a sentence. With `isAmbiguous`, another entry of the run has the same label. */
+/** An entry in a sentence. With `isAmbiguous`, the sentence leaves out another with the same label. */
 export interface NamedEntry extends LogEntry {
   readonly isAmbiguous: boolean
 }
@@ -96,7 +96,11 @@ const nameVictory = (victory: Victory) => ({
 const nameEntries = ({ entries }: Entries) => ({
   entries: formatEntries(entries),
   subject: formatEntries(entries, true),
-  length: entries.length,
+  // Equal commands are named once, as in "x←1 (twice)".
+  length:
+    entries.length > MAX_LISTED_COMMANDS
+      ? entries.length
+      : new Set(entries.map((entry) => formatEntries([entry]))).size,
 })
 const nameCommands = ({ commands }: Commands) => ({
   commands: formatCommandList(
@@ -117,7 +121,8 @@ const HEADINGS = {
   /** The term's vote is split in the part, and nobody wins an election in the part. */
   isSplit: ({ term }: InTerm) => tSentence('Term {term} is split', { term }),
   /** Somebody campaigns or asks for pre-votes, and nobody wins an election in the part. */
-  nobodyWins: () => tSentence('Nobody wins'),
+  nobodyWins: ({ isLast }: { readonly isLast: boolean }) =>
+    isLast ? tSentence('No winner yet') : tSentence('Nobody wins'),
   /** Nobody is leader at any time in the part. */
   noLeader: () => tSentence('No leader'),
 }
@@ -125,7 +130,7 @@ const HEADINGS = {
 const ELECTIONS = {
   wins: (victory: Victory) =>
     tSentence(
-      '{voterCount, plural, =0 {{server} wins term {term} with its own vote.} one {{voters} votes for {server}, which wins term {term}.} other {{voters} vote for {server}, which wins term {term}.}}',
+      '{server} wins term {term} {voterCount, plural, =0 {with its own vote} one {once {voters} has voted for it} other {once {voters} have voted for it}}.',
       nameVictory(victory),
     ),
   winsTerm: (values: Server & InTerm) =>
@@ -139,16 +144,12 @@ const ELECTIONS = {
   /** When each of the `servers` votes for it, the voter's last entry is of an earlier term, and is not in its log. */
   winsByLastTerm: (values: Server & InTerm & Servers) =>
     tSentence('{server} wins, since its log ends in a later term.', nameServer(values)),
-  /** These are all the victories in the part, apart from the one that the heading names. */
+  /** These are all of the many victories in the part, apart from the one that the heading names. */
   leadEarlier: ({ leaders }: { readonly leaders: readonly (Server & InTerm)[] }) =>
-    tSentence(
-      '{termCount, plural, one {{servers} leads term {term}.} other {{servers} {count, plural, one {leads} other {lead}} # terms.}}',
-      {
-        ...nameServers({ servers: [...new Set(leaders.map(({ server }) => server))].sort((a, b) => a - b) }),
-        termCount: leaders.length,
-        term: leaders[0]?.term ?? 0,
-      },
-    ),
+    tSentence('{servers} {count, plural, one {leads} other {lead}} {termCount} terms.', {
+      ...nameServers({ servers: [...new Set(leaders.map(({ server }) => server))].sort((a, b) => a - b) }),
+      termCount: leaders.length,
+    }),
   /** The `servers` refuse it a vote or pre-vote because of its log. If given, one of them has `entry` and it has not. */
   refusedForLog: (values: Server & Servers & { readonly entry: NamedEntry | null }) => {
     const names = { ...nameServer(values), ...nameServers(values) }
@@ -168,7 +169,7 @@ const ELECTIONS = {
   /** The `servers` refuse it a vote or pre-vote, because they lead or have heard from a leader lately. */
   refusedForLeader: (values: Server & Servers) =>
     tSentence(
-      '{servers} {count, plural, one {still has a leader, and refuses} other {still have a leader, and refuse}} {server}.',
+      '{servers} {count, plural, one {still has a leader, and refuses} other {still have a leader, and refuse}} to vote for {server}.',
       { ...nameServer(values), ...nameServers(values) },
     ),
   /** The `servers` refuse it in `term`, because they have voted for a third server. */
@@ -178,18 +179,18 @@ const ELECTIONS = {
       { ...nameServer(values), ...nameServers(values), term: values.term },
     ),
   splitVote: (values: InTerm & { readonly tallies: readonly { candidate: ServerId; votes: number }[] }) =>
-    tSentence('{servers} split the votes of term {term}, {tallies}.', {
+    tSentence('{servers} split the votes of term {term}, {tallies}, so none has a majority.', {
       term: values.term,
       servers: formatNodeList(values.tallies.map(({ candidate }) => candidate)),
       tallies: formatVoteTallies(values.tallies),
     }),
   /**
-   * Each of the `servers` campaigns in a term that has no winner in the summary, and `term` is the highest. With
-   * `isCutOff`, none of them could reach a majority when it began such a campaign.
+   * Each of the `servers` campaigns in a term that has no winner in the summary and no `splitVote` sentence, and `term`
+   * is the highest. With `isCutOff`, none of them could reach a majority when it began such a campaign.
    */
   campaignInVain: (values: Servers & InTerm & { readonly isRepeated: boolean; readonly isCutOff: boolean }) =>
     tSentence(
-      '{servers} {count, plural, one {campaigns} other {campaign}} {isRepeated, select, true {up to} other {in}} term {term}, {isCutOff, select, true {out of reach of a majority} other {without winning}}.',
+      '{servers} {count, plural, one {campaigns} other {campaign}} {isRepeated, select, true {up to} other {in}} term {term}, {isCutOff, select, true {out of reach of a majority} other {without a win so far}}.',
       { ...nameServers(values), term: values.term, isRepeated: values.isRepeated, isCutOff: values.isCutOff },
     ),
   /** Each asks for pre-votes in the part, and does not become a candidate in it. */
@@ -247,10 +248,10 @@ const WRITES = {
     tSentence('{subject} {length, plural, one {is} other {are}} committed.', nameEntries(values)),
   /** Likewise, and `servers` are all that have had them by the part's end. */
   committedOn: (values: Entries & Servers) =>
-    tSentence(
-      '{subject} {length, plural, one {reaches {servers}, and is} other {reach {servers}, and are}} committed.',
-      { ...nameEntries(values), ...nameServers(values) },
-    ),
+    tSentence('{subject} {length, plural, one {is} other {are}} committed, with copies on {servers}.', {
+      ...nameEntries(values),
+      ...nameServers(values),
+    }),
   /** Likewise, and the `earlier` entries of older terms are first committed in the same event as one of them. */
   committedWith: (values: Entries & { readonly earlier: readonly NamedEntry[] }) =>
     tSentence(
@@ -414,7 +415,7 @@ const STATES = {
 
 /** These are about the whole summary. A write is *acknowledged* once its client has heard that it succeeded. */
 const OUTCOMES = {
-  /** These are the initial settings that differ from those of basic Raft. */
+  /** These initial settings differ from those of basic Raft. */
   hasSettings: ({ settings }: { readonly settings: Partial<Settings> }) =>
     tSentence('Settings: {settings}.', { settings: describeSettingsChange(settings) }),
   /** The first violation of its property, out of `count`. */

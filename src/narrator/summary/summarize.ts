@@ -85,9 +85,13 @@ function createEntryNamer({ lives }: Account): PartView['name'] {
   }
 }
 
+/** A script sets these to keep a client from retrying, which the panels show well enough. */
+const UNTOLD_SETTINGS: readonly string[] = ['clientTimeout', 'clientBackoff', 'clientPatience']
+
 function tellSettings(all: Settings): SummaryClaim[] {
   const changed = Object.entries(all).filter(
-    ([key, value]) => value !== BASIC_CLUSTER_SETTINGS[key as keyof Settings],
+    ([key, value]) =>
+      !UNTOLD_SETTINGS.includes(key) && value !== BASIC_CLUSTER_SETTINGS[key as keyof Settings],
   )
   return changed.length === 0 ? [] : [{ id: 'hasSettings', settings: Object.fromEntries(changed) }]
 }

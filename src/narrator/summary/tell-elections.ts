@@ -38,7 +38,7 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
       return { heading: { id: 'isSplit', term: split.term }, term: null, election: listVotes(split.term) }
     const refusal = within(account.refusals, part).findLast(({ isPreVote }) => !isPreVote)
     return {
-      heading: { id: 'nobodyWins' },
+      heading: { id: 'nobodyWins', isLast: view.isLast },
       term: null,
       election: listVotes((refusal ?? campaigns.at(-1))?.term),
     }
@@ -52,6 +52,9 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
   return { heading: { id: 'leads', server, term }, term, election: showsVotes ? listVotes(term) : null }
 }
 
+/** More victories than this before the heading's share one sentence. */
+const MAX_SINGLE_VICTORIES = 2
+
 /** Lists what could be said of a part's elections and leaders. */
 export function tellElections(view: PartView, heading: SummaryClaim): Line[] {
   const victories = listFacts(view.facts, 'BecameLeader')
@@ -61,7 +64,9 @@ export function tellElections(view: PartView, heading: SummaryClaim): Line[] {
   const earlier = victories.filter((victory) => victory !== own)
   const leaders = earlier.map(({ server, term }) => ({ server, term }))
   return [
-    ...(earlier[0] ? [line('needed', earlier[0].event, { id: 'leadEarlier', leaders })] : []),
+    ...(earlier[0] && earlier.length > MAX_SINGLE_VICTORIES
+      ? [line('needed', earlier[0].event, { id: 'leadEarlier', leaders })]
+      : earlier.map(({ event, server, term }) => line('needed', event, { id: 'winsTerm', server, term }))),
     ...(own ? [tellVictory(view, own, earlier.length > 0)].flat() : []),
     ...tellDepartures(view),
     ...tellDefeats(view),
@@ -69,7 +74,11 @@ export function tellElections(view: PartView, heading: SummaryClaim): Line[] {
   ]
 }
 
-function tellVictory({ account, part }: PartView, victory: Victory, followsOthers: boolean): Line | [] {
+function tellVictory(
+  { account, part, winners }: PartView,
+  victory: Victory,
+  followsOthers: boolean,
+): Line | [] {
   const { server, term, event } = victory
   const voters = sortIds(victory.voters.filter((voter) => voter !== server))
   const isOwn = (vote: { candidate: number; term: number }) => vote.candidate === server && vote.term === term
@@ -97,7 +106,12 @@ function tellVictory({ account, part }: PartView, victory: Victory, followsOther
     followsOthers ||
     changes.some((change) => change.event < event) ||
     within(account.faults, part).some((fault) => fault.event < event && fault.claim.id !== 'restart')
-  return isPreceded ? line('needed', event, { id: 'winsTerm', server, term }) : []
+  if (isPreceded) return line('needed', event, { id: 'winsTerm', server, term })
+  // After a candidate has failed for its log, the reader wants to know who votes for this one.
+  const followsRefusal =
+    !winners.has((term - 1) as Term) &&
+    account.refusals.some((old) => old.why === 'LogBehind' && old.term === term - 1)
+  return followsRefusal ? line('minor', event, { id: 'wins', server, term, voters }) : []
 }
 
 /** Tells why candidates that did not win were refused. One reason is enough, unless there is room. */

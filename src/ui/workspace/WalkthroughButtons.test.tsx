@@ -111,6 +111,8 @@ test('stepping through the walkthrough ends at the shared position, and can then
   const times = [readTimeMs()]
   for (const label of ['Next step', 'Next step', 'Next step', 'Start over']) {
     await click(label)
+    // The first step may load code, after which it still has to ask the worker.
+    await wait()
     times.push(readTimeMs())
   }
   expect(times.map(Math.floor)).toEqual([1, 11, 11, 15, 0])

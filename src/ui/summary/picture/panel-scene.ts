@@ -124,7 +124,9 @@ function buildRow(panel: SummaryPanel, server: ServerViewModel, band: Band, layo
   }
   const vote = formatVote(panel, server, hasShortVotes)
   if (vote !== '') {
-    const style = listVotesOf(panel, server.id).includes(server.id) ? 'strong' : 'note'
+    const candidates = listVotesOf(panel, server.id)
+    const usualStyle = candidates.includes(server.id) ? 'strong' : 'note'
+    const style = candidates.length > 1 ? 'loss' : usualStyle
     shapes.push(textShape(vote, { x: votesX, y, align: 'left' }, { fontSize, style }))
   }
   return shapes
