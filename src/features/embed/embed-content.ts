@@ -34,7 +34,7 @@ const NO_SCENARIO = t('This embed has no scenario. Copy the embed code again fro
  */
 export async function loadEmbedContent(
   fragment: string,
-  { from, opensSummary }: EmbedOptions,
+  { from, to, opensSummary }: EmbedOptions,
 ): Promise<EmbedContent | string> {
   const route = parseRoute(fragment)
   // An unknown route is let through, so that `loadRouteContent` can say what is wrong with it.
@@ -50,11 +50,13 @@ export async function loadEmbedContent(
   }
   const { scenario, link, options, notice } = content
   const compared = link.comparison && (await loadLinkedScenario(link.comparison))
-  // The option `from`, in simulated milliseconds, overrides the position at which the link opens.
-  const view = from === null ? scenario.view : moveView(scenario.view, afterEventsAt(millis(from)))
   // The link's opening applies unless `from` sets the start. A comparison controls its own playback.
   const keepsOpening = from === null && !compared
   const hasSummary = !compared && (opensSummary ?? (keepsOpening && options.opensSummary === true))
+  // The option `from`, in simulated milliseconds, overrides the position at which the link opens. A summary tells the
+  // run up to that position, so it opens at `to`.
+  const openingMs = hasSummary ? (to ?? from) : from
+  const view = openingMs === null ? scenario.view : moveView(scenario.view, afterEventsAt(millis(openingMs)))
   const leadIn = keepsOpening && !hasSummary ? options.leadIn : undefined
   return {
     scenario: { ...scenario, view },

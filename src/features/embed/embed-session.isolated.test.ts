@@ -8,6 +8,7 @@ import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-wor
 import { getWhyPlaceCountStore, getWhyStore } from '#services/actions/why.ts'
 import { describeMissingStep } from '#services/sharing/link-notices.ts'
 import { closeDialog, uiStore } from '#services/ui-state/ui-store.ts'
+import { loadEmbedContent } from './embed-content.ts'
 import { EmbedSession } from './embed-session.ts'
 import type { HostCommand } from './host-page.ts'
 import { parseEmbedOptions } from './options.ts'
@@ -225,4 +226,16 @@ test.for([
   const messages = await send(['show', ...commands], query)
   expect(uiStore.getState().dialog).toBe(dialog)
   expect(messages.map(({ type }) => type)).not.toContain('playing')
+})
+
+test.for([
+  ['?to=120', 120],
+  ['?summary=yes&from=0&to=300', 300],
+  ['', 200],
+] as const)('with "%s", the summary ends at %i ms', async ([query, ms]) => {
+  const content = await loadEmbedContent(String(OPEN_SUMMARY.src), parseEmbedOptions(query))
+  expect(content).toMatchObject({
+    scenario: { view: { at: millis(ms) } },
+    linkOptions: { opensSummary: true },
+  })
 })

@@ -10,8 +10,10 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { getWhyStore } from '#services/actions/why.ts'
 import { downloadFile } from '#services/persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '#services/persistence/names.ts'
+import { getEnteredIntroduction } from '#services/persistence/open-scenario.ts'
 import { getSharedName } from '#services/sharing/shared-name.ts'
 import { canSummarize } from '#services/summary/open-summary.ts'
+import { getSummaryHeading } from '#services/summary/summary-heading.ts'
 import { showToast } from '#services/ui-state/ui-store.ts'
 import { getAnswerText } from '#ui/caption/why/shown-answer.ts'
 import { Button } from '#ui/components/Button.tsx'
@@ -56,7 +58,7 @@ export function ExportPanel() {
   const run = useRun()
   const paused = usePausedState(run)
   const offersSummary = canSummarize(run)
-  const [options, updateOptions] = useExportOptions(offersSummary)
+  const [options, updateOptions] = useExportOptions(run, offersSummary)
   const [chosenRange, setRange] = useState<VideoRange | null>(null)
   const { sections, theme, format, scale, hasCaptions } = options
   const isSummary = options.subject === 'summary'
@@ -72,7 +74,9 @@ export function ExportPanel() {
   const isChoosingRange = isVideo && progress === null && range !== null
   const rangeError = isChoosingRange ? validateVideoRange(range, getVideoSchedule(range, run.player)) : null
   const save = () => {
-    const baseName = toScenarioFileName(getSharedName(run)).replace('.whitewater.json', '')
+    const baseName = toScenarioFileName(
+      isSummary ? getSummaryHeading(run).title : getSharedName(run),
+    ).replace('.whitewater.json', '')
     if (image === null || range === null) return
     if (isVideo) void exportVideo({ ...range, sections, theme, format, hasCaptions }, baseName)
     else
@@ -125,9 +129,11 @@ export function ExportPanel() {
 }
 
 /** Returns the options in effect. A choice that is not available now is kept for when it is. */
-function useExportOptions(offersSummary: boolean) {
+function useExportOptions(run: Run, offersSummary: boolean) {
   const [chosen, setChosen] = useState<ExportOptions>(() =>
-    isExportOpenedFromSummary() ? { ...lastOptions, subject: 'summary' } : lastOptions,
+    isExportOpenedFromSummary() || getEnteredIntroduction(run)?.opening === 'summary'
+      ? { ...lastOptions, subject: 'summary' }
+      : lastOptions,
   )
   const updateOptions = (change: Partial<ExportOptions>) => {
     lastOptions = { ...lastOptions, ...change }

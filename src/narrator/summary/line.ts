@@ -59,6 +59,7 @@ const WORDS: Partial<Record<SummaryClaimId, number>> = {
   pause: 2,
   heal: 3,
   committed: 2,
+  committedBy: 2,
   erased: 3,
   lost: 1,
   reachesMinority: 4,

@@ -55,6 +55,8 @@ function chooseColumns({ account, part, world }: PartView): SummaryPanel['column
   const isErasureNear = longest - firstErased < MAX_PANEL_COLUMNS - 1
   const firstToShow = Math.min(firstDifferent, isErasureNear ? firstErased : longest)
   const first = Math.max(1, Math.min(firstToShow - 1, longest - MIN_COLUMNS + 1))
+  // An ellipsis for one entry would save nothing.
+  if (longest - first < MAX_PANEL_COLUMNS - 1 && first === 2) return { first: 1, last: longest }
   if (longest - first < MAX_PANEL_COLUMNS) return { first, last: longest }
   // The logs differ in more columns than there is room for. The last of those are the most recent.
   const last = range(longest, 0, -1).find(differs) ?? longest

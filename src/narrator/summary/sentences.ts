@@ -112,9 +112,13 @@ const nameCommands = ({ commands }: Commands) => ({
 })
 
 const HEADINGS = {
-  /** Of the servers that are leader at some time in the part, it has the highest term. */
-  leads: (values: Server & InTerm) =>
-    tSentence('{server} leads term {term}', { ...values, ...nameServer(values) }),
+  /** Of the servers that are leader at some time in the part, it has the highest term. With `isContinued`, it won before the part. */
+  leads: (values: Server & InTerm & { readonly isContinued: boolean }) => {
+    const names = { ...nameServer(values), term: values.term }
+    return values.isContinued
+      ? tSentence('{server} still leads term {term}', names)
+      : tSentence('{server} leads term {term}', names)
+  },
   /** The lowest and the highest term that has a leader at some time in a merged part. */
   spansTerms: (values: { readonly firstTerm: Term; readonly lastTerm: Term }) =>
     tSentence('Terms {firstTerm} to {lastTerm}', { firstTerm: values.firstTerm, lastTerm: values.lastTerm }),
@@ -150,7 +154,7 @@ const ELECTIONS = {
       ...nameServers({ servers: [...new Set(leaders.map(({ server }) => server))].sort((a, b) => a - b) }),
       termCount: leaders.length,
     }),
-  /** The `servers` refuse it a vote or pre-vote because of its log. If given, one of them has `entry` and it has not. */
+  /** The `servers` refuse it a vote or pre-vote because of its log. If given, they all have `entry` and it has not. */
   refusedForLog: (values: Server & Servers & { readonly entry: NamedEntry | null }) => {
     const names = { ...nameServer(values), ...nameServers(values) }
     return values.entry === null
@@ -188,10 +192,18 @@ const ELECTIONS = {
    * Each of the `servers` campaigns in a term that has no winner in the summary and no `splitVote` sentence, and `term`
    * is the highest. With `isCutOff`, none of them could reach a majority when it began such a campaign.
    */
-  campaignInVain: (values: Servers & InTerm & { readonly isRepeated: boolean; readonly isCutOff: boolean }) =>
+  campaignInVain: (
+    values: Servers & InTerm & Readonly<Record<'isRepeated' | 'isCutOff' | 'isLast', boolean>>,
+  ) =>
     tSentence(
-      '{servers} {count, plural, one {campaigns} other {campaign}} {isRepeated, select, true {up to} other {in}} term {term}, {isCutOff, select, true {out of reach of a majority} other {without a win so far}}.',
-      { ...nameServers(values), term: values.term, isRepeated: values.isRepeated, isCutOff: values.isCutOff },
+      '{servers} {count, plural, one {campaigns} other {campaign}} {isRepeated, select, true {up to} other {in}} term {term}, {isCutOff, select, true {out of reach of a majority} other {{isLast, select, true {without a win so far} other {without winning}}}}.',
+      {
+        ...nameServers(values),
+        term: values.term,
+        isRepeated: values.isRepeated,
+        isCutOff: values.isCutOff,
+        isLast: values.isLast,
+      },
     ),
   /** Each asks for pre-votes in the part, and does not become a candidate in it. */
   preVoteInVain: (values: Servers) =>
@@ -246,6 +258,9 @@ const WRITES = {
   /** The entries are first committed in the part. */
   committed: (values: Entries) =>
     tSentence('{subject} {length, plural, one {is} other {are}} committed.', nameEntries(values)),
+  /** Likewise, by this server. */
+  committedBy: (values: Server & Entries) =>
+    tSentence('{server} commits {entries}.', { ...nameServer(values), ...nameEntries(values) }),
   /** Likewise, and `servers` are all that have had them by the part's end. */
   committedOn: (values: Entries & Servers) =>
     tSentence('{subject} {length, plural, one {is} other {are}} committed, with copies on {servers}.', {
@@ -452,7 +467,7 @@ const OUTCOMES = {
   /** These writes have no result. They have had entries, which the committed log all rules out. */
   areDoomed: (values: Commands) =>
     tSentence(
-      '{commands} {length, plural, one {was not acknowledged, and its entry} other {were not acknowledged, and their entries}} can never be committed.',
+      '{commands} {length, plural, one {was not acknowledged, and its entry} other {were not acknowledged, and their entries}} <b>can never be committed</b>.',
       nameCommands(values),
     ),
   /** These writes have no result, and no committed entry. */
@@ -463,7 +478,7 @@ const OUTCOMES = {
     ),
   /** These commands are not writes, and have no result. */
   areUnanswered: (values: Commands) =>
-    tSentence('{commands} {length, plural, one {has} other {have}} no result.', nameCommands(values)),
+    tSentence('The client has no reply to {commands}.', nameCommands(values)),
   noWrites: () => tSentence('No client has sent a write.'),
 }
 

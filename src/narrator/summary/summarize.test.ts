@@ -15,7 +15,7 @@ test('the panels of Figure 8 follow its five leaders', async () => {
   const run = await loadLinkedRun('figure-8-directed')
   expect(listProblems(run)).toEqual([])
   expect(summarize(run).panels.map(({ heading }) => heading)).toEqual(
-    [3, 1, 5, 1, 5].map((server, i) => ({ id: 'leads', server, term: i + 1 })),
+    [3, 1, 5, 1, 5].map((server, i) => ({ id: 'leads', server, term: i + 1, isContinued: false })),
   )
 })
 
@@ -29,6 +29,17 @@ test('a write that survives its leader is explained by the refused vote', async 
     entry: { command: { key: 'x', value: '1' } },
   })
   expect(summary.outcome).toMatchObject([{ id: 'areSafe', commands: [{ serial: 1 }] }])
+})
+
+test('an outgoing leader’s commit is told as its own, and no refusal names an entry that a refuser lacks', async () => {
+  const run = await loadLinkedRun('figure-8-by-hand')
+  const summary = summarize(run)
+  expect(listSummaryProblems(summary, run)).toEqual([])
+  expect(summary.panels[1]?.sentences[0]).toMatchObject({ id: 'committedBy', server: 3 })
+  expect(listClaims(summary).find(({ id }) => id === 'refusedForLog')).toMatchObject({
+    servers: [2, 5],
+    entry: null,
+  })
 })
 
 test('the oracles reject a summary that has been tampered with', async () => {
@@ -75,8 +86,9 @@ test.for(listSeeds(byTestSize({ quick: 4, full: 120, long: 3000 })))(
   },
 )
 
-test('the built-in runs and the examples try the oracle of every claim', { tags: 'slow' }, () => {
+test('the built-in runs and the examples try the oracle of every claim', { tags: 'slow' }, async () => {
   const runs = [
+    await loadLinkedRun('figure-8-by-hand'),
     ...BUILT_IN_RUNS.map(([, run]) => run),
     ...Object.values(EXAMPLES).map((setup) => endRunAt(setup)),
   ]

@@ -58,7 +58,7 @@ function buildPanel(view: PartView): SummaryPanel {
   const { account, part } = view
   const title = chooseHeading(view)
   // Within one event, the fault comes before its effects.
-  const lines = [...tellFaults(view), ...tellElections(view, title.heading), ...tellWrites(view)]
+  const lines = [...tellFaults(view), ...tellElections(view, title.heading), ...tellWrites(view, title.term)]
   if (part.count > 1) lines.push(line('needed', AT_END, { id: 'merges', count: part.count }))
   const logs = buildPanelLogs(view)
   if (within(account.lives.changes, part).length === 0) {

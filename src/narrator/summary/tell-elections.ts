@@ -3,6 +3,7 @@
 import { greatest, groups, least } from 'd3-array'
 import { canElectLeader, canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
 import type { Term } from '#core/base/ids.ts'
+import { areEntriesEqual } from '#core/check/observed-state.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Dated, Refusal } from './account.ts'
 import { AT_END, type Line, line, type PartView, sortIds } from './line.ts'
@@ -49,7 +50,11 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
   if (part.count > 1 && victories.length > 1 && firstTerm < term)
     return { heading: { id: 'spansTerms', firstTerm, lastTerm: term }, term: null, election: null }
   const showsVotes = victories.length > 0 && isOfElections(account)
-  return { heading: { id: 'leads', server, term }, term, election: showsVotes ? listVotes(term) : null }
+  return {
+    heading: { id: 'leads', server, term, isContinued: !victories.includes(latest as Victory) },
+    term,
+    election: showsVotes ? listVotes(term) : null,
+  }
 }
 
 /** More victories than this before the heading's share one sentence. */
@@ -137,7 +142,10 @@ function tellRefusals(
     }
     const weight = i === 0 ? 'major' : 'filler'
     if (why === 'HearsLeader') return line(weight, event, { id: 'refusedForLeader', server, servers })
-    const [lacked = null] = entry && entry.command.kind !== 'NoOp' ? name([account.lives.lifeOf(entry)]) : []
+    const isShared =
+      entry !== null && all.every((other) => other.entry && areEntriesEqual(other.entry, entry))
+    const [lacked = null] =
+      isShared && entry.command.kind !== 'NoOp' ? name([account.lives.lifeOf(entry)]) : []
     return line(weight, event, { id: 'refusedForLog', server, servers, entry: lacked })
   })
 }
@@ -166,7 +174,7 @@ function tellDefeats(view: PartView): Line[] {
       servers.length === 1 &&
       !isRepeated &&
       refusals.some(({ candidate, why }) => candidate === servers[0] && why !== 'AlreadyVoted')
-    const claim = { id: 'campaignInVain', servers, term, isRepeated, isCutOff } as const
+    const claim = { id: 'campaignInVain', servers, term, isRepeated, isCutOff, isLast: view.isLast } as const
     lines.push(line(isToldByRefusal ? 'filler' : 'major', (failed[0] ?? highest).event, claim))
   }
 
@@ -185,14 +193,14 @@ function tellDefeats(view: PartView): Line[] {
   return lines
 }
 
-/** Tells how the part's last leader to give up its office did so. A successor's RequestVote goes without saying. */
+/** Tells the last time that a leader gave up its office for each reason. A successor's RequestVote goes without saying. */
 function tellDepartures({ facts, winners }: PartView): Line[] {
   const departures = facts.flatMap(({ event, fact }): Line[] => {
     if (fact.kind === 'TimeoutNowTaken')
-      return [line('major', event, { id: 'handsOver', server: fact.leader, target: fact.server })]
+      return [line('needed', event, { id: 'handsOver', server: fact.leader, target: fact.server })]
     if (fact.kind === 'SteppedDown') {
       const id = fact.why.kind === 'Removed' ? 'stepsDownRemoved' : 'stepsDownAlone'
-      return [line('major', event, { id, server: fact.server })]
+      return [line('needed', event, { id, server: fact.server })]
     }
     if (fact.kind !== 'TermAdopted') return []
     const { server, term, from: sender, message } = fact
@@ -200,7 +208,7 @@ function tellDepartures({ facts, winners }: PartView): Line[] {
     if (isByWinner && message === 'RequestVote') return []
     return [line(isByWinner ? 'minor' : 'major', event, { id: 'stepsDownForTerm', server, term, sender })]
   })
-  return departures.slice(-1)
+  return groups(departures, ({ claim }) => claim.id).flatMap(([, alike]) => alike.slice(-1))
 }
 
 function tellLeadersAtEnd({ account, part, cluster, isLast }: PartView): Line[] {

@@ -2,7 +2,7 @@
 
 import { bisectRight, greatest, groups, max, sort } from 'd3-array'
 import { findLeaderHost } from '#analysis/queries/world.ts'
-import { logIndex, MANUAL_CLIENT_ID, type ServerId } from '#core/base/ids.ts'
+import { logIndex, MANUAL_CLIENT_ID, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { hasQuorum, listLearners } from '#core/raft/model/configuration.ts'
 import { entriesBetween } from '#core/raft/model/log.ts'
@@ -24,7 +24,7 @@ const listLives = (changes: readonly LogChange[]): EntryLife[] => [
 const lastEventOf = (changes: readonly LogChange[]): number => max(changes, ({ event }) => event) ?? AT_END
 
 /** Lists what could be said of a part's entries. */
-export function tellWrites(view: PartView): Line[] {
+export function tellWrites(view: PartView, headingTerm: Term | null): Line[] {
   const changes = within(view.account.lives.changes, view.part)
   const ofKind = (kind: LogChange['kind']) => changes.filter((change) => change.kind === kind)
   const added = ofKind('added').filter(({ life }) => isWorthTelling(life))
@@ -32,7 +32,7 @@ export function tellWrites(view: PartView): Line[] {
     ...tellRemovals(view, 'erased', ofKind('erased')),
     ...tellRemovals(view, 'lost', ofKind('lost')),
     ...tellUncommitted(view, added),
-    ...divideCommits(view, ofKind('committed')).flatMap((commits) => tellCommits(view, commits)),
+    ...divideCommits(view, ofKind('committed')).flatMap((commits) => tellCommits(view, commits, headingTerm)),
     ...tellMembers(ofKind('committed')),
     ...tellCatchingUp(view, added),
     ...tellAnswers(view),
@@ -95,7 +95,7 @@ function divideCommits({ account, part, facts }: PartView, commits: readonly Log
   return told.length > MAX_GROUPS + 1 ? [[...commits]] : told
 }
 
-function tellCommits(view: PartView, commits: readonly LogChange[]): Line[] {
+function tellCommits(view: PartView, commits: readonly LogChange[], headingTerm: Term | null): Line[] {
   const { name, world, facts } = view
   const told = commits.filter(({ life }) => isWrite(life))
   if (told.length === 0) return []
@@ -111,6 +111,13 @@ function tellCommits(view: PartView, commits: readonly LogChange[]): Line[] {
     const entries = name(listLives([...toldCarriers, ...told.filter(isOwn)]))
     return [line('needed', event, { id: 'committedWith', entries, earlier: name(listLives(earlier)) })]
   }
+
+  // An earlier leader's commit must not seem to be the work of the one in the heading.
+  const { server } = told[0] as LogChange
+  const isByOther = told.every(
+    (commit) => commit.server === server && commit.life.commit?.term !== headingTerm,
+  )
+  if (isByOther) return [line('needed', event, { id: 'committedBy', server, entries: name(lives) })]
 
   const servers = listHolders(view, lives[0] as EntryLife)
   const isOnSome =

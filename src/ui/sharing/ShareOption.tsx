@@ -1,7 +1,8 @@
 // The rows below the link of a Share dialog. Each names another way to share, and keeps its details one click away.
 
 import type { LucideIcon } from 'lucide-react'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type MouseEvent, type ReactNode, useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { UiCommandId } from '#services/commands/command.ts'
 import { executeUiCommand } from '../components/extensions/command-table.ts'
 import { useRun } from '../components/hooks/run-context.ts'
@@ -25,13 +26,14 @@ export function ShareOption({ icon: Icon, title, isPreferred = false, children }
   useEffect(() => {
     if (isPreferred) setState('open')
   }, [isPreferred])
+  const toggle = ({ currentTarget }: MouseEvent) => {
+    flushSync(() => setState(state === 'open' ? 'closed' : 'open'))
+    // A row at the dialog's lower edge would seem to do nothing.
+    currentTarget.parentElement?.scrollIntoView({ block: 'nearest' })
+  }
   return (
     <div className="share-option">
-      <button
-        type="button"
-        aria-expanded={state === 'open'}
-        onClick={() => setState(state === 'open' ? 'closed' : 'open')}
-      >
+      <button type="button" aria-expanded={state === 'open'} onClick={toggle}>
         <Icon aria-hidden="true" /> {title}
       </button>
       <div hidden={state !== 'open'}>{state !== 'unopened' && children}</div>

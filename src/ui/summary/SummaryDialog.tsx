@@ -6,6 +6,7 @@ import { t } from '#core/i18n/translate.ts'
 import type { RunSummary } from '#narrator/summary/summary.ts'
 import { currentRoute, isEmbedded } from '#services/routing/navigation.ts'
 import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
+import { isAwayFromSummary } from '#services/summary/open-summary.ts'
 import { playFromStart, playPart } from '#services/summary/play-part.ts'
 import { findSummaryEnd, rememberSummary } from '#services/summary/summary-end.ts'
 import { getSummaryHeading } from '#services/summary/summary-heading.ts'
@@ -79,6 +80,7 @@ function SummaryPage() {
             <SummaryPanels
               panels={summary.panels}
               maxFontSize={hasRoom ? LARGE_FONT_SIZE_PX : MIN_FONT_SIZE_PX}
+              playedEventCount={isAwayFromSummary(run) ? run.state.getState().frame?.eventCount : undefined}
               onPlay={(panel) => void playPart(run, panel)}
             />
             <div className="summary-outcome">
@@ -98,7 +100,7 @@ function Actions({ summary: { panels }, isOnSlide }: { summary: RunSummary; isOn
   const run = useRun()
   const [from, to] = [panels[0]?.from, panels.at(-1)?.to]
   const whole = from && to && to.eventCount > 0 && { from, to }
-  // An embed has no export, and a lesson may forbid it.
+  // An embed has no export, and may have no buttons to step with. A lesson may forbid exports.
   const canExport = !isOnSlide && !isEmbedded() && currentRoute().kind === 'cluster'
   return (
     <>
@@ -107,7 +109,7 @@ function Actions({ summary: { panels }, isOnSlide }: { summary: RunSummary; isOn
           <ImageIcon aria-hidden="true" /> {t('Save as image…')}
         </Button>
       )}
-      {whole && !isOnSlide && (
+      {whole && !isOnSlide && !isEmbedded() && (
         <Button variant="quiet" onClick={() => playFromStart(run, whole, 'step')}>
           {t('Step through')}
         </Button>

@@ -1,5 +1,5 @@
 import { Play } from 'lucide-react'
-import { type CSSProperties, useId, useRef } from 'react'
+import { type CSSProperties, useEffect, useId, useRef } from 'react'
 import { formatSentenceParts } from '#content/narration/sentence.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -18,17 +18,25 @@ interface Props {
   readonly panels: readonly SummaryPanel[]
   /** The largest size for the pictures' text, in CSS pixels. */
   readonly maxFontSize: number
+  /** Where playback is, if the user comes back from a part. That part's panel is then scrolled into view. */
+  readonly playedEventCount: number | undefined
   readonly onPlay: (panel: SummaryPanel) => void
 }
 
 /** A summary's numbered panels, in as many columns as fit. */
-export function SummaryPanels({ panels, maxFontSize, onPlay }: Props) {
+export function SummaryPanels({ panels, maxFontSize, playedEventCount, onPlay }: Props) {
   const list = useRef<HTMLOListElement>(null)
   const id = useId()
   const { width } = useElementSize(list, { width: 1000 })
   const { columnCount, panelWidth, fontSize } = arrangePanels(panels.length, width, maxFontSize, (size) =>
     Math.max(...panels.map((panel) => measurePanel(panel, size).width)),
   )
+  const playedIndex = panels.findIndex(
+    ({ to }) => playedEventCount !== undefined && playedEventCount <= to.eventCount,
+  )
+  useEffect(() => {
+    if (width > 0) list.current?.children[playedIndex]?.scrollIntoView({ block: 'nearest' })
+  }, [playedIndex, width])
   const style = {
     gridTemplateColumns: `repeat(${columnCount}, minmax(0, ${panelWidth}px))`,
     gap: PANEL_GAP_PX,

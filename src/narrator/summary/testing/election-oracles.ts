@@ -10,10 +10,11 @@ type Victory = { readonly server: ServerId; readonly term: number }
 
 /** The oracles for headings, and for sentences about elections and stepping down. */
 export const ELECTION_ORACLES = {
-  leads({ server, term }, part) {
+  leads({ server, term, isContinued }, part) {
     const leaders = part.listLeaders()
     return (
       leaders.some((leader) => leader.id === server && leader.term === term) &&
+      isContinued === (listVictories({ server, term }, part).length === 0) &&
       // With a bug, a leader may stay in office as it adopts another's term.
       leaders.every((leader) => leader.term <= term || leader.votedFor !== leader.id)
     )
@@ -62,12 +63,12 @@ export const ELECTION_ORACLES = {
       .within(part.run.answers)
       .filter((answer) => answer.candidate === server && servers.includes(answer.after.id))
       .filter((answer) => isRefusalForLog(answer, part))
-    const lacksEntry = refusals.some(
+    const forEntry = refusals.filter(
       ({ before, step }) =>
         entry === null ||
         (hasEntry(before.log, entry) && !hasEntry(step.servers[server - 1]?.log ?? [], entry)),
     )
-    return lacksEntry && listStepsOfEach(servers, refusals)
+    return listStepsOfEach(servers, forEntry)
   },
   refusedForLeader: ({ server, servers }, part) =>
     listStepsOfEach(

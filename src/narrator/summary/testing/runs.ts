@@ -39,6 +39,8 @@ export const BUILT_IN_RUNS: readonly (readonly [name: string, run: RunToSummariz
 const LINKS = {
   'figure-8-directed':
     '#w1.tgFk8JzrY2RjkmdgYGDhdStKLc5QSM4pLS5JLWKXnrtOhrGQhZGxgtHw-QQhRpfmNg7GQiZGxkpGo88rGRnFmNkYmcSYhBiZxVjYzh9iZFRgZPLof8_GWMgGUmN88B4jo5gjSI0DFyOzmJMQI4uYMxsjqwojmyYju8vO2SyMLs1nJKFGmnSuZ2IUYxQBGanEyCzGLMbIIsYiwsiqwMimy8jucf8qC6NH43mI6VWMphy_V7QyMjAwcDIAAQA',
+  'figure-8-by-hand':
+    '#w1.ogEdOFZAY2RjkmdgYGARd1QoSCwqySzJzM9TSMxLUUhUSC5KLM5gl_i7QIyxkIWRsYLR8McCVpePs9kZOZmYmVlYmRiBsJCJkbGS0YiRWXIB075ZPAqMjB5_VrFEMTIWsoG0GDMySS5h-rCJUYWRUZORiZeR2WVqhxijy9apkoyRV7-zMYbBjDABGcEyqZ0RaIQuWKUHI4sHx8uJPYxAwMrAKShw4T0A',
   'write-survives':
     '#w1.1gFZCjdjTY6xSsRAFEUzibpaKCjoioLcVlgi0VpcsbdJYWE1Zh9kIMxb573Nrq1ra2Elgq0IItY2_oOf5MRGi1udc-GYpVS-dg-ybKF_irEN6tSxh_UjWFTBSt1bfPssrzNjZqZ4f862NrZfv1Nzcf-YGjzc7pn95fnHXZokyerOmfXQmjANTglXhIZFT3DO-drclIcING5cZZUEs-MCyigLsG9uBt3Nw8lfAo3yjv4mRL8LCiQasURwhMp6z4qp83Fa80Sj_jQUtKw0gPC_EpmE1rUk-crL5frmDw',
 }

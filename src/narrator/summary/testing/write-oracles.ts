@@ -44,6 +44,9 @@ export const WRITE_ORACLES = {
     ],
   uncommitted: ({ entries }, part) => checkUncommitted(entries, part),
   committed: ({ entries }, part) => checkCommitted(entries, part),
+  committedBy: ({ server, entries }, part) =>
+    ofEntries(part.run.commits, entries).every(({ after }) => after.id === server) &&
+    checkCommitted(entries, part),
   committedOn: ({ entries, servers }, part) =>
     entries.every((entry) => {
       // The sentence may leave out the leader that the entry came from.

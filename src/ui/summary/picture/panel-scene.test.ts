@@ -20,7 +20,7 @@ function createPanel(count: number, ...changes: Partial<ServerViewModel>[]): Sum
   return {
     from: position,
     to: position,
-    heading: { id: 'leads', server: S1, term: term(1) },
+    heading: { id: 'leads', server: S1, term: term(1), isContinued: false },
     term: term(1),
     sentences: [{ id: 'crash', servers: [S2] }, { id: 'heal' }],
     servers: servers.map((server, i) => ({ ...server, ...changes[i] })),
@@ -105,7 +105,7 @@ test('a snapshot and the end of a log are shown although they lie before the col
 test('the legend names only the marks in use', () => {
   expect(describeLegend(toSummary(createPanel(0)))).toBe('Crown: leader')
   expect(describeLegend(toSummary(createPanel(1, { state: 'down' })))).toBe(
-    'Number in an entry: its term · Solid: committed · Cross: crashed',
+    'Number in an entry: its term · Solid: committed, even if the server does not know · Cross: crashed',
   )
 })
 

@@ -197,7 +197,7 @@ export function listLegendItems({ panels }: RunSummary): string[] {
     hasServer((_, server) => server.entries.some(({ index }) => getEntryLook(server, index) === look))
   return [
     hasServer((_, { entries }) => entries.length > 0) && t('Number in an entry: its term'),
-    hasLook('committed') && t('Solid: committed'),
+    hasLook('committed') && t('Solid: committed, even if the server does not know'),
     hasLook('stored') && t('Tinted: not committed'),
     hasLook('unwritten') && t('Dotted: not on disk yet'),
     panels.some(({ newEntries }) => newEntries.length > 0) && t('Outlined: new in this part'),
