@@ -12,9 +12,10 @@ import { pausePlayback } from '#services/actions/playback.ts'
 import { isRetiredLectureFile, RETIRED_LECTURE_MESSAGE } from '#services/compatibility/retired-lectures.ts'
 import { saveImages, takeImages } from '#services/lessons/images.ts'
 import { offerNewerVersionForFile } from '#services/offline/outdated-page.ts'
-import { openScenario } from '#services/persistence/open-scenario.ts'
+import { openScenario, saveEnteredIntroduction } from '#services/persistence/open-scenario.ts'
 import { clearHistoryEntryScenarioId, currentRoute, navigate } from '#services/routing/navigation.ts'
 import { parseRoute, SIMULATOR_URL_FRAGMENT, TRACE_CHECKER_URL_FRAGMENT } from '#services/routing/routes.ts'
+import { showLinkIntroduction } from '#services/sharing/link-introduction.ts'
 import { readWebPageFile } from '#services/sharing/web-page.ts'
 import { notifyChunkLoadError, showToast } from '#services/ui-state/ui-store.ts'
 import { isTraceFile, TRACE_FILE_DETECTION_BYTES } from '#tools/trace/state/is-trace-file.ts'
@@ -86,6 +87,10 @@ function openScenarioText(run: Run, text: string): boolean {
   // If the file was saved partway through its run, pause, so that playback stays at that position.
   if (parsed.scenario.view.at > 0) pausePlayback(run)
   void openScenario(run, parsed.scenario)
+  const { title = '', note = '' } = parsed
+  if (title === '' && note === '') return true
+  showLinkIntroduction(run, { title, note, leadIn: null })
+  saveEnteredIntroduction(run, { title, note, opening: 'moment' })
   return true
 }
 

@@ -17,6 +17,8 @@ import { rememberLink } from '#features/homework/state/remember-link.ts'
 import { keepFiles, listKeptFiles } from '#features/homework/state/result-files.ts'
 import { readBackup, serializeBackup } from '#services/backup/backup-file.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
+import { getLinkIntroductionStore } from '#services/sharing/link-state.ts'
+import { getIntroductionDraft } from '#services/sharing/share.ts'
 import { buildWebPage, readWebPageFile } from '#services/sharing/web-page.ts'
 import { uiStore } from '#services/ui-state/ui-store.ts'
 import { ProgramSession } from '#tools/build-raft/state/program-session.ts'
@@ -260,4 +262,17 @@ test('Open file… takes a test’s output to the trace checker', async () => {
   const file = toFile(utf16(`=== RUN TestElection\n${asText(LINES)}`), 'out.txt')
   await open(file)
   expect(check).toHaveBeenCalledWith(file)
+})
+
+test('a scenario’s file keeps its title and note, and passes them on', async () => {
+  const run = new Run(FRESH_SCENARIO)
+  const introduction = { title: 'Is <b>x</b> safe?', note: '注意 "x←1"' }
+  await openUserFile(run, toFile(serializeScenario(FRESH_SCENARIO, introduction), 'run.json'))
+  expect(getLinkIntroductionStore(run).getState().introduction).toMatchObject(introduction)
+  expect(getIntroductionDraft(run)).toMatchObject(introduction)
+  expect(serializeScenario(FRESH_SCENARIO, { title: '', note: '' })).toBe(serializeScenario(FRESH_SCENARIO))
+  expect(parseScenarioFile('{ "whitewater": 1, "seed": 1, "note": 7 }')).toMatchObject({
+    ok: false,
+    sentence: expect.stringContaining('"note" must be texts'),
+  })
 })

@@ -11,6 +11,7 @@ import { downloadCurrentScenario } from '#services/persistence/files.ts'
 import { SCENARIO_LIBRARY_GROUPS } from '#services/persistence/library.ts'
 import { sanitizeNameInput } from '#services/persistence/names.ts'
 import { openBuiltInScenario, openScenario } from '#services/persistence/open-scenario.ts'
+import { getIntroductionDraft } from '#services/sharing/share.ts'
 import { notifyIfActionsAreLeftOut } from '#services/sharing/waiting-notice.ts'
 import { askToKeepStorage } from '#services/storage/eviction.ts'
 import { closeDialog } from '#services/ui-state/ui-store.ts'
@@ -104,7 +105,11 @@ function CurrentScenarioSection() {
         onKeyDown={({ key }) => key === 'Enter' && commit()}
       />
       <div className="user-scenario-row">
-        <Button onClick={() => void downloadCurrentScenario(run).then(notifyIfActionsAreLeftOut)}>
+        <Button
+          onClick={() =>
+            void downloadCurrentScenario(run, getIntroductionDraft(run)).then(notifyIfActionsAreLeftOut)
+          }
+        >
           <Download aria-hidden="true" /> {t('Save to file')}
         </Button>
         <Button onClick={pickFile}>

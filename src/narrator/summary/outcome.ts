@@ -64,7 +64,8 @@ function listCommands(account: Account): { named: NamedCommand; fate: Fate | nul
       const attempts = (client === MANUAL_CLIENT_ID && equals.get(JSON.stringify(command))) || [operation]
       const fate = findFate(operation, livesOf.get(`${client} ${serial}`) ?? [])
       const isOpen = fate === 'areDoomed' || fate === 'areOpen' || fate === 'areUnanswered'
-      const named = { client, serial, command, isRepeat: attempts[0] !== operation }
+      const previous = attempts[attempts.indexOf(operation) - 1]
+      const named = { client, serial, command, isRepeat: previous?.result === null }
       return { named, fate: isOpen && attempts.at(-1) !== operation ? null : fate }
     })
   })

@@ -20,7 +20,7 @@ import { describeSettingsChange } from '#content/narration/settings.ts'
 import { formatNodeName, type NodeId, type ServerId, type Term } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import type { SafetyViolation } from '#core/check/properties.ts'
-import { joinSentences, removeSpacesWithinChinese } from '#core/i18n/join.ts'
+import { formatList, joinSentences, removeSpacesWithinChinese } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import { type ClientCommand, type CommandResult, isKeyValueCommand } from '#core/raft/model/commands.ts'
 import { formatEntryPayload } from '#core/raft/model/format-command.ts'
@@ -53,7 +53,7 @@ export interface NamedEntry extends LogEntry {
   readonly isAmbiguous: boolean
 }
 
-/** One of a client's operations. With `isRepeat`, the user had sent an equal command before. */
+/** One of a client's operations. With `isRepeat`, the user's previous equal command has no result. */
 export interface NamedCommand {
   readonly client: NodeId
   readonly serial: number
@@ -70,10 +70,17 @@ type Entries = { readonly entries: readonly NamedEntry[] }
 type Commands = { readonly commands: readonly NamedCommand[] }
 type Count = { readonly count: number }
 
+/** Like `formatCommandList`, but counts equal commands only if all are equal. Otherwise their order would be lost. */
+function formatInOrder(commands: Parameters<typeof formatCommandList>[0]): string {
+  if (commands.length > MAX_LISTED_COMMANDS) return formatCommandList(commands)
+  const names = commands.map((command) => formatCommandList([command]))
+  return new Set(names).size === 1 ? formatCommandList(commands) : formatList(names)
+}
+
 function formatEntries(entries: readonly NamedEntry[], startsSentence = false): string {
   // A shortened list has its count in parentheses, so its ends go without theirs.
   const isShortened = entries.length > MAX_LISTED_COMMANDS
-  return formatCommandList(
+  return formatInOrder(
     entries.map(({ command, index, term, isAmbiguous }, i) => {
       if (isKeyValueCommand(command))
         return { command, index, term, isAmbiguous: isAmbiguous && !isShortened }
@@ -96,14 +103,14 @@ const nameVictory = (victory: Victory) => ({
 const nameEntries = ({ entries }: Entries) => ({
   entries: formatEntries(entries),
   subject: formatEntries(entries, true),
-  // Equal commands are named once, as in "x←1 (twice)".
+  // Commands that are all equal are named once, as in "x←1 (twice)".
   length:
     entries.length > MAX_LISTED_COMMANDS
       ? entries.length
       : new Set(entries.map((entry) => formatEntries([entry]))).size,
 })
 const nameCommands = ({ commands }: Commands) => ({
-  commands: formatCommandList(
+  commands: formatInOrder(
     commands.map(({ command, isRepeat }) =>
       isRepeat ? t('{command} (sent again)', { command: formatCommandInSentence(command) }) : command,
     ),
@@ -112,7 +119,7 @@ const nameCommands = ({ commands }: Commands) => ({
 })
 
 const HEADINGS = {
-  /** Of the servers that are leader at some time in the part, it has the highest term. With `isContinued`, it won before the part. */
+  /** It has the highest term of all that lead at some time in the part. With `isContinued`, it won before the part. */
   leads: (values: Server & InTerm & { readonly isContinued: boolean }) => {
     const names = { ...nameServer(values), term: values.term }
     return values.isContinued
@@ -190,7 +197,8 @@ const ELECTIONS = {
     }),
   /**
    * Each of the `servers` campaigns in a term that has no winner in the summary and no `splitVote` sentence, and `term`
-   * is the highest. With `isCutOff`, none of them could reach a majority when it began such a campaign.
+   * is the highest. With `isCutOff`, none of them could reach a majority when it began such a campaign. With
+   * `isLast`, nobody wins an election afterward in the summary.
    */
   campaignInVain: (
     values: Servers & InTerm & Readonly<Record<'isRepeated' | 'isCutOff' | 'isLast', boolean>>,
@@ -235,11 +243,19 @@ const WRITES = {
    * The leader `server` has appended the entries, which are not committed by the part's end. `servers` are all the
    * others that have had them by then, and together they are no majority.
    */
-  reachesMinority: (values: Server & Servers & Entries) =>
-    tSentence(
-      '{server}’s {entries} {length, plural, one {reaches} other {reach}} {count, plural, =0 {no follower} other {only {servers}}}.',
-      { ...nameServer(values), ...nameServers(values), ...nameEntries(values) },
-    ),
+  reachesMinority: (values: Server & Servers & Entries & { readonly isUnderWay: boolean }) => {
+    const names = { ...nameServer(values), ...nameServers(values), ...nameEntries(values) }
+    // With `isUnderWay`, the summary ends here, and that server still leads.
+    return values.isUnderWay
+      ? tSentence(
+          'So far, {server}’s {entries} {length, plural, one {has} other {have}} reached {count, plural, =0 {no follower} other {only {servers}}}.',
+          names,
+        )
+      : tSentence(
+          '{server}’s {entries} {length, plural, one {reaches} other {reach}} {count, plural, =0 {no follower} other {only {servers}}}.',
+          names,
+        )
+  },
   /** A majority has had each entry by the part's end, when it is not committed. */
   reachesMajority: (values: Entries & { readonly isHeld: boolean }) =>
     // With `isHeld`, a leader of a later term has counted that majority (§5.4.2).

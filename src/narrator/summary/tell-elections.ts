@@ -105,7 +105,7 @@ function tellVictory(
     return line('needed', event, { id: 'winsByLastTerm', server, term, servers: sortIds(outranked) })
   const changes = within(account.lives.changes, part)
   if (changes.every(({ life }) => life.entry.command.kind === 'NoOp'))
-    return line(followsOthers ? 'needed' : 'major', event, { id: 'wins', server, term, voters })
+    return line('needed', event, { id: 'wins', server, term, voters })
   // The heading says who wins. The sentence says when, if anything but a restart came before.
   const isPreceded =
     followsOthers ||
@@ -137,7 +137,7 @@ function tellRefusals(
     const { candidate: server, why, term, event, entry } = all[0] as Dated<Refusal>
     const servers = sortIds(all.map(({ voter }) => voter))
     if (why === 'AlreadyVoted') {
-      const weight = isOfElections(account) ? 'major' : 'filler'
+      const weight = isOfElections(account) ? 'needed' : 'filler'
       return line(weight, event, { id: 'refusedForVote', server, servers, term })
     }
     const weight = i === 0 ? 'major' : 'filler'
@@ -170,12 +170,13 @@ function tellDefeats(view: PartView): Line[] {
     const servers = sortIds(failed.map(({ server }) => server))
     const isRepeated = failed.some((campaign) => campaign.term !== term)
     const isCutOff = failed.every((campaign) => campaign.isCutOff)
+    const isLast = view.isLast && listFacts(facts, 'BecameLeader').every(({ event }) => event < highest.event)
     const isToldByRefusal =
       servers.length === 1 &&
       !isRepeated &&
       refusals.some(({ candidate, why }) => candidate === servers[0] && why !== 'AlreadyVoted')
-    const claim = { id: 'campaignInVain', servers, term, isRepeated, isCutOff, isLast: view.isLast } as const
-    lines.push(line(isToldByRefusal ? 'filler' : 'major', (failed[0] ?? highest).event, claim))
+    const claim = { id: 'campaignInVain', servers, term, isRepeated, isCutOff, isLast } as const
+    lines.push(line(isToldByRefusal ? 'filler' : 'major', highest.event, claim))
   }
 
   // One pre-vote that comes to nothing is usual when another server is first.
@@ -217,7 +218,7 @@ function tellLeadersAtEnd({ account, part, cluster, isLast }: PartView): Line[] 
     const { id: server, currentTerm: term } = leader
     const isCutOff = !canServerReachQuorum(cluster, leader)
     if (victories.some((victory) => victory.term > term))
-      return [line(isLast ? 'needed' : 'minor', AT_END, { id: 'stillActsAsLeader', server, term, isCutOff })]
+      return [line(isLast ? 'needed' : 'major', AT_END, { id: 'stillActsAsLeader', server, term, isCutOff })]
     return isCutOff
       ? [
           line(isLast || leader.lastIndex > leader.commitIndex ? 'major' : 'filler', AT_END, {

@@ -2,12 +2,19 @@
 
 import { groups } from 'd3-array'
 import type { ServerId } from '#core/base/ids.ts'
+import type { MessageKind } from '#core/raft/model/messages.ts'
 import { combineFaults } from './faults.ts'
 import { AT_END, type Line, line, type PartView } from './line.ts'
 import { listFacts, within } from './parts.ts'
 
 /** A part with more faults and repairs than `all` tells only the `last` few, and counts the others. */
 const MAX_FAULTS = { all: 5, last: 3 } as const
+
+/** How far an entry got shows a lost request, but nothing else shows why a client retries. */
+const DROP_WEIGHTS: Partial<Record<MessageKind, Line['weight']>> = {
+  AppendEntries: 'minor',
+  ClientReply: 'needed',
+}
 
 /** Lists what could be said of a part's faults. */
 export function tellFaults(view: PartView): Line[] {
@@ -57,7 +64,7 @@ function tellMessageFaults({ account, part, facts }: PartView): Line[] {
   const lines = drops.slice(-1).map(([, all]) => {
     const { event, from, message } = all[0] as (typeof all)[number]
     const to = [...new Set(all.map((drop) => drop.to))].sort((a, b) => a - b)
-    return line(message === 'AppendEntries' ? 'minor' : 'major', event, {
+    return line(DROP_WEIGHTS[message] ?? 'major', event, {
       id: 'drop',
       message,
       from,

@@ -1,7 +1,7 @@
 // How far each entry got in a part of a run, and what was committed or erased.
 
 import { bisectRight, greatest, groups, max, sort } from 'd3-array'
-import { findLeaderHost } from '#analysis/queries/world.ts'
+import { findLeaderHost, isLeaderHost } from '#analysis/queries/world.ts'
 import { logIndex, MANUAL_CLIENT_ID, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { hasQuorum, listLearners } from '#core/raft/model/configuration.ts'
@@ -74,7 +74,14 @@ function tellUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
       return { id: 'reachesMajority', isHeld } as const
     }
     if (author === null) return { id: 'uncommitted' } as const
-    return { id: 'reachesMinority', server: author, servers: holders.filter((id) => id !== author) } as const
+    const isUnderWay =
+      view.isLast && view.world.hosts.some((host) => host.id === author && isLeaderHost(host))
+    return {
+      id: 'reachesMinority',
+      server: author,
+      servers: holders.filter((id) => id !== author),
+      isUnderWay,
+    } as const
   }
   const alike = groups(open, ({ life }) => JSON.stringify(classify(life))).map(([, changes]) => changes)
   if (alike.length > MAX_GROUPS + 1)
@@ -175,7 +182,13 @@ function tellAnswers({ facts }: PartView): Line[] {
   const repeat = greatest(listFacts(facts, 'CommandDuplicated'), ({ hasSession }) => Number(!hasSession))
   return [
     ...answers.map(({ event, server, command, result, stale }) =>
-      line(stale ? 'needed' : 'major', event, { id: 'answers', server, command, result, isStale: stale }),
+      line(stale || event === toUser.at(-1)?.event ? 'needed' : 'major', event, {
+        id: 'answers',
+        server,
+        command,
+        result,
+        isStale: stale,
+      }),
     ),
     ...(repeat
       ? [

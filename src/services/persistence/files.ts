@@ -2,6 +2,7 @@
 // and receiving files that are dropped on the window.
 
 import { t } from '#core/i18n/translate.ts'
+import type { FileIntroduction } from '#core/scenario/file.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { getScenarioForExport, waitForScenarioToExport } from '#engine/client/run/view-state.ts'
@@ -20,15 +21,15 @@ export function downloadScenarioBackup(run: Run): void {
 }
 
 /** Downloads the run's whole scenario, set to open at the displayed position, once any pending seek has finished. */
-export async function downloadCurrentScenario(run: Run): Promise<void> {
-  await downloadScenario(await waitForScenarioToExport(run))
+export async function downloadCurrentScenario(run: Run, introduction: FileIntroduction): Promise<void> {
+  await downloadScenario(await waitForScenarioToExport(run), introduction)
 }
 
 /** Downloads a scenario as a `.whitewater.json` file and confirms with a toast. */
-export async function downloadScenario(scenario: Scenario): Promise<void> {
+export async function downloadScenario(scenario: Scenario, introduction?: FileIntroduction): Promise<void> {
   const { serializeScenario } = await import('#core/scenario/file.ts')
   const name = toScenarioFileName(scenario.name)
-  downloadFile(name, serializeScenario(scenario))
+  downloadFile(name, serializeScenario(scenario, introduction))
   showToast(t('Saved as {name}', { name }))
 }
 

@@ -8,6 +8,7 @@ import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { downloadFile, downloadScenario } from '../persistence/files.ts'
 import { formatScenarioTitle, toScenarioFileName } from '../persistence/names.ts'
 import { showToast } from '../ui-state/ui-store.ts'
+import { getIntroductionDraft } from './share.ts'
 import { getSharedName } from './shared-name.ts'
 
 /** Whether any step of a lesson or scenario has speaker notes. */
@@ -24,9 +25,10 @@ export const describeSavedWithoutNotes = (name: string): string =>
 /** Downloads the run's scenario under its shared name, set to open at the displayed position. */
 export async function downloadSharedScenario(run: Run, includesNotes = false): Promise<void> {
   const scenario = { ...(await waitForScenarioToExport(run)), name: getSharedName(run) }
-  if (includesNotes || !hasStepNotes(scenario)) return downloadScenario(scenario)
+  const introduction = getIntroductionDraft(run)
+  if (includesNotes || !hasStepNotes(scenario)) return downloadScenario(scenario, introduction)
   const name = toScenarioFileName(titleWithoutNotes(formatScenarioTitle(scenario.name)))
   const steps = scenario.steps.map((step) => ({ ...step, notes: '' }))
-  downloadFile(name, serializeScenario({ ...scenario, steps }))
+  downloadFile(name, serializeScenario({ ...scenario, steps }, introduction))
   showToast(describeSavedWithoutNotes(name))
 }

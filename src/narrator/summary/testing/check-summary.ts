@@ -124,7 +124,8 @@ function hasRightNames(claim: SummaryClaim, { gains, operations }: RunHistory): 
       )
   const isSentBefore = ({ client, serial, command }: NamedCommand) =>
     client === MANUAL_CLIENT_ID &&
-    operations.some((old) => old.client === client && old.serial < serial && dequal(old.command, command))
+    operations.findLast((old) => old.client === client && old.serial < serial && dequal(old.command, command))
+      ?.result === null
   return (
     (!('entries' in claim) || claim.entries.every(isNamedRight)) &&
     (!('earlier' in claim) || claim.earlier.every(isNamedRight)) &&
