@@ -92,6 +92,8 @@ export class Account implements SimulationObserver {
   private readonly seenOperations: { lastSerial: number; lastDone: ClientOperation | undefined }[] = []
   /** The servers that a leader has made delete entries in the current event. */
   private erasing: ServerId[] = []
+  /** The sides before the latest instant with interventions. Several of them can make one partition. */
+  private instant: { readonly at: Micros; readonly sides: Condition['sides'] } | null = null
   /** Set while the current event is an intervention. */
   private act: {
     readonly before: Condition
@@ -141,7 +143,9 @@ export class Account implements SimulationObserver {
     const { hosts, highestCommitIndex } = this.world
     const ends = hosts.map(({ server: { log } }) => `${log.length} ${lastTerm(log)}`)
     const areLogsSettled = new Set(ends).size === 1 && hosts[0]?.server.log.length === highestCommitIndex
-    this.act = { before: readCondition(this.world), areLogsSettled, facts: [] }
+    const before = readCondition(this.world)
+    if (this.instant?.at !== this.world.now) this.instant = { at: this.world.now, sides: before.sides }
+    this.act = { before: { ...before, sides: this.instant.sides }, areLogsSettled, facts: [] }
   }
 
   fact(fact: Fact): void {
@@ -225,8 +229,10 @@ export class Account implements SimulationObserver {
   private noteVote({ server: voter, candidate, term, isRepeat, logs }: FactOfKind<'VoteGranted'>): void {
     if (isRepeat || logs === undefined) return
     const { voterLast, candidateLast } = logs
+    // The user may have edited the candidate's log since its request.
+    const { log } = this.serverOf(candidate)
     const yieldsToTerm =
-      voterLast.term < candidateLast.term && !logHasEntry(this.serverOf(candidate).log, voterLast)
+      voterLast.term < Math.min(candidateLast.term, lastTerm(log)) && !logHasEntry(log, voterLast)
     this.votes.push({ event: this.world.event, term, voter, candidate, yieldsToTerm })
   }
 

@@ -16,6 +16,8 @@ export interface EntryLife {
   configuration: Configuration
   /** For each server that has had it, the event in which it first did. */
   readonly gotIn: Map<ServerId, number>
+  /** The servers from whose logs it was removed, and which have not got it back. */
+  readonly removedFrom: Set<ServerId>
   /** When a server's commitIndex first covered it, and that server's term then. */
   commit: { readonly event: number; readonly term: Term } | null
 }
@@ -40,6 +42,10 @@ export function holds(log: Log, { entry, commit }: EntryLife): boolean {
   if (entry.index <= log.lastCompactedIndex) return commit !== null || entry.term === log.lastCompactedTerm
   return entry.index <= log.length && areEntriesEqual(entryAt(log, entry.index), entry)
 }
+
+/** After data loss, two entries can be committed at one index. A snapshot has only the one that its server kept. */
+const wasReplaced = (id: ServerId, life: EntryLife, atIndex: readonly EntryLife[] = []): boolean =>
+  life.removedFrom.has(id) && atIndex.some((other) => other.gotIn.has(id) && !other.removedFrom.has(id))
 
 export class EntryLives {
   /** In the order of their events. */
@@ -73,7 +79,14 @@ export class EntryLives {
     const lives = this.byIndex[entry.index] as EntryLife[]
     let life = lives.find((known) => areEntriesEqual(known.entry, entry))
     if (life === undefined) {
-      life = { entry, author, configuration: NO_CONFIGURATION, gotIn: new Map(), commit: null }
+      life = {
+        entry,
+        author,
+        configuration: NO_CONFIGURATION,
+        gotIn: new Map(),
+        removedFrom: new Set(),
+        commit: null,
+      }
       lives.push(life)
     }
     return life
@@ -86,9 +99,11 @@ export class EntryLives {
     const firstAtRisk =
       isErasing && log.lastCompactedIndex > old.lastCompactedIndex ? old.lastCompactedIndex : unchanged
     for (let index = firstAtRisk + 1; index <= old.length; index++)
-      for (const life of this.byIndex[index] ?? [])
-        if (holds(old, life) && !holds(log, life))
-          this.changes.push({ kind: isErasing ? 'erased' : 'lost', event, server: id, life })
+      for (const life of this.byIndex[index] ?? []) {
+        if (!holds(old, life) || holds(log, life) || wasReplaced(id, life, this.byIndex[index])) continue
+        life.removedFrom.add(id)
+        this.changes.push({ kind: isErasing ? 'erased' : 'lost', event, server: id, life })
+      }
     this.noteAdded(server, entriesBetween(log, logIndex(unchanged + 1), logIndex(log.length)), old, event)
   }
 
@@ -99,6 +114,7 @@ export class EntryLives {
       // An edit can replace earlier entries, and leave this one as it was.
       if (holds(old, life)) continue
       if (life.gotIn.size === 0) life.configuration = currentConfiguration(server)
+      life.removedFrom.delete(id)
       if (!life.gotIn.has(id)) life.gotIn.set(id, event)
       this.changes.push({ kind: 'added', event, server: id, life })
     }

@@ -68,8 +68,11 @@ function tellUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
     const configuration = isOnLeader ? currentConfiguration(leader) : life.configuration
     if (hasQuorum(configuration, (id) => holders.includes(id))) {
       const isHeld = held.some(
-        ({ server, index, term }) =>
-          entry.index <= index && entry.term < term && holds((world.hostOf(server) as Host).server.log, life),
+        ({ server, index, term, event }) =>
+          !open.some((later) => later.life === life && later.server === server && later.event > event) &&
+          entry.index <= index &&
+          entry.term < term &&
+          holds((world.hostOf(server) as Host).server.log, life),
       )
       return { id: 'reachesMajority', isHeld } as const
     }

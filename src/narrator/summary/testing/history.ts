@@ -114,12 +114,16 @@ const listMissing = (log: readonly LogEntry[], other: readonly LogEntry[], chang
 const keepFirst = <Item>(items: readonly Item[], getKey: (item: Item) => string): Item[] =>
   [...group(items, getKey).values()].map(([first]) => first as Item)
 
-/** The command is a part of it, since a bug or an edit can give two entries one index and term. */
-export const getEntryKey = ({ index, term, command }: LogEntry): string =>
-  `${index}/${term}/${JSON.stringify(command)}`
+/** The command and its request are a part of it, since a bug or an edit can give two entries one index and term. */
+export const getEntryKey = ({ index, term, command, request }: LogEntry): string =>
+  `${index}/${term}/${JSON.stringify(command)}/${request?.serial}`
 
 export const isSameEntry = (a: LogEntry, b: LogEntry | undefined): boolean =>
-  a === b || (a.index === b?.index && a.term === b.term && isSamePayload(a.command, b.command))
+  a === b ||
+  (a.index === b?.index &&
+    a.term === b.term &&
+    isSamePayload(a.command, b.command) &&
+    a.request?.serial === b.request?.serial)
 
 export const hasEntry = (log: readonly LogEntry[], entry: LogEntry): boolean =>
   isSameEntry(entry, log[entry.index - 1])
