@@ -26,7 +26,7 @@ const FATES = [
 type Fate = (typeof FATES)[number]
 
 /** Tells the outcome of a run, as far as its account goes. */
-export function tellOutcome(account: Account): SummaryClaim[] {
+export function describeOutcome(account: Account): SummaryClaim[] {
   const violations = groups(account.violations, ({ kind }) => kind).map(([, all]): SummaryClaim => {
     const { after: _, ...violation } = all[0] as (typeof all)[number]
     return { id: 'wasViolated', violation, count: all.length }

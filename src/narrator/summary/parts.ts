@@ -49,7 +49,7 @@ const START = { at: 0, skip: 0, eventCount: 0 } as SummaryPosition
 
 /** Returns the parts of a run up to `end`. */
 export function divideRun(account: Account, winners: Winners, end: SummaryPosition): Part[] {
-  const tellsElections = isOfElections(account)
+  const isByElections = isOfElections(account)
   const violationEnds = groups(account.violations, ({ kind }) => kind).flatMap(
     ([, [first]]) => first?.after ?? [],
   )
@@ -62,10 +62,10 @@ export function divideRun(account: Account, winners: Winners, end: SummaryPositi
     within(account.refusals, span).some(
       ({ why, candidate, term }) => why === 'LogBehind' && !winners.get(term)?.includes(candidate),
     ) ||
-    (tellsElections && within(account.facts, span).some(({ fact }) => isDecision(fact.kind)))
+    (isByElections && within(account.facts, span).some(({ fact }) => isDecision(fact.kind)))
 
   const parts: Part[] = []
-  const ends = [...violationEnds, ...account.returns, ...listCampaignStarts(account, winners, tellsElections)]
+  const ends = [...violationEnds, ...account.returns, ...listCampaignStarts(account, winners, isByElections)]
   for (const to of sort(ends, ({ eventCount }) => eventCount)) {
     const previous = parts.at(-1)
     const span = { from: previous?.to ?? START, to }

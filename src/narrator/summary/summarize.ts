@@ -5,16 +5,16 @@ import type { SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
 import { Account } from './account.ts'
+import { chooseHeading, describeElections } from './describe-elections.ts'
+import { describeFaults } from './describe-faults.ts'
+import { describeWrites } from './describe-writes.ts'
 import type { EntryLife } from './entry-lives.ts'
 import { AT_END, chooseSentences, line, type PartView } from './line.ts'
-import { tellOutcome } from './outcome.ts'
+import { describeOutcome } from './outcome.ts'
 import { buildPanelLogs } from './panel-logs.ts'
 import { divideRun, listWinners, within } from './parts.ts'
 import type { SummaryClaim } from './sentences.ts'
 import type { RunSummary, SummaryPanel } from './summary.ts'
-import { chooseHeading, tellElections } from './tell-elections.ts'
-import { tellFaults } from './tell-faults.ts'
-import { tellWrites } from './tell-writes.ts'
 
 /** How many events run between two reports of progress. They take a few milliseconds. */
 const EVENTS_PER_STEP = 2000
@@ -37,7 +37,7 @@ export function* summarizeRun(setup: SimulationConfig, end: RunPosition): Genera
   const parts = divideRun(account, winners, account.position(end.kind === 'time' ? end.at : undefined))
   const name = createEntryNamer(account)
   const world = new World(setup)
-  const settings = tellSettings(world.settings)
+  const settings = describeSettings(world.settings)
   const panels: SummaryPanel[] = []
   for (const part of parts) {
     const oldLeaders = world.hosts
@@ -51,14 +51,18 @@ export function* summarizeRun(setup: SimulationConfig, end: RunPosition): Genera
     const isLast = part === parts.at(-1)
     panels.push(buildPanel({ account, winners, part, facts, world, cluster, oldLeaders, isLast, name }))
   }
-  return { setup: settings, panels, outcome: tellOutcome(account) }
+  return { setup: settings, panels, outcome: describeOutcome(account) }
 }
 
 function buildPanel(view: PartView): SummaryPanel {
   const { account, part } = view
   const title = chooseHeading(view)
   // Within one event, the fault comes before its effects.
-  const lines = [...tellFaults(view), ...tellElections(view, title.heading), ...tellWrites(view, title.term)]
+  const lines = [
+    ...describeFaults(view),
+    ...describeElections(view, title.heading),
+    ...describeWrites(view, title.term),
+  ]
   if (part.count > 1) lines.push(line('needed', AT_END, { id: 'merges', count: part.count }))
   const logs = buildPanelLogs(view)
   if (within(account.lives.changes, part).length === 0) {
@@ -88,7 +92,7 @@ function createEntryNamer({ lives }: Account): PartView['name'] {
 /** A script sets these to keep a client from retrying, which the panels show well enough. */
 const UNTOLD_SETTINGS: readonly string[] = ['clientTimeout', 'clientBackoff', 'clientPatience']
 
-function tellSettings(all: Settings): SummaryClaim[] {
+function describeSettings(all: Settings): SummaryClaim[] {
   const changed = Object.entries(all).filter(
     ([key, value]) =>
       !UNTOLD_SETTINGS.includes(key) && value !== BASIC_CLUSTER_SETTINGS[key as keyof Settings],

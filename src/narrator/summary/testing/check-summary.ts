@@ -36,7 +36,7 @@ export function listSummaryProblems(summary: RunSummary, { setup, end }: RunToSu
   const context = { summary, sentences: [] }
   return [
     ...[...summary.setup, ...summary.outcome].flatMap((claim) =>
-      listClaimProblems(claim, judge(claim, whole, context), run),
+      listClaimProblems(claim, checkClaim(claim, whole, context), run),
     ),
     ...listOmissionsOfSummary(summary, run),
     ...summary.panels.flatMap((panel, i) =>
@@ -69,7 +69,7 @@ const createOracles = ({ summary, sentences }: Context): Oracles => ({
     count > 1 && count <= steps.length + 1 && summary.panels.length >= MAX_PANELS,
 })
 
-const judge = (claim: SummaryClaim, part: Part, context: Context): Verdict =>
+const checkClaim = (claim: SummaryClaim, part: Part, context: Context): Verdict =>
   createOracles(context)[claim.id](claim as never, part)
 
 function listPanelProblems(panel: SummaryPanel, summary: RunSummary, run: RunHistory): string[] {
@@ -78,7 +78,7 @@ function listPanelProblems(panel: SummaryPanel, summary: RunSummary, run: RunHis
     return ['is not a part of the run']
   const part = new Part(run, from.eventCount, to.eventCount)
   const claims = [heading, ...sentences]
-  const verdicts = claims.map((claim) => judge(claim, part, { summary, sentences }))
+  const verdicts = claims.map((claim) => checkClaim(claim, part, { summary, sentences }))
   const hasSilentFaults =
     countUntoldFaults(sentences, part).atLeast > 0 && !sentences.some(({ id }) => id === 'omitsFaults')
   return [

@@ -61,7 +61,7 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
 const MAX_SINGLE_VICTORIES = 2
 
 /** Lists what could be said of a part's elections and leaders. */
-export function tellElections(view: PartView, heading: SummaryClaim): Line[] {
+export function describeElections(view: PartView, heading: SummaryClaim): Line[] {
   const victories = listFacts(view.facts, 'BecameLeader')
   const own = victories.find(
     ({ server, term }) => heading.id === 'leads' && heading.server === server && heading.term === term,
@@ -72,14 +72,14 @@ export function tellElections(view: PartView, heading: SummaryClaim): Line[] {
     ...(earlier[0] && earlier.length > MAX_SINGLE_VICTORIES
       ? [line('needed', earlier[0].event, { id: 'leadEarlier', leaders })]
       : earlier.map(({ event, server, term }) => line('needed', event, { id: 'winsTerm', server, term }))),
-    ...(own ? [tellVictory(view, own, earlier.length > 0)].flat() : []),
-    ...tellDepartures(view),
-    ...tellDefeats(view),
-    ...tellLeadersAtEnd(view),
+    ...(own ? [describeVictory(view, own, earlier.length > 0)].flat() : []),
+    ...describeDepartures(view),
+    ...describeDefeats(view),
+    ...describeLeadersAtEnd(view),
   ]
 }
 
-function tellVictory(
+function describeVictory(
   { account, part, winners }: PartView,
   victory: Victory,
   followsOthers: boolean,
@@ -120,7 +120,7 @@ function tellVictory(
 }
 
 /** Tells why candidates that did not win were refused. One reason is enough, unless there is room. */
-function tellRefusals(
+function describeRefusals(
   { account, name }: PartView,
   refusals: readonly Dated<Refusal>[],
   splitTerm?: Term,
@@ -150,7 +150,7 @@ function tellRefusals(
   })
 }
 
-function tellDefeats(view: PartView): Line[] {
+function describeDefeats(view: PartView): Line[] {
   const { account, part, facts, winners } = view
   const lines: Line[] = []
   const split = listFacts(facts, 'VoteSplit').at(-1)
@@ -160,7 +160,7 @@ function tellDefeats(view: PartView): Line[] {
   const refusals = within(account.refusals, part).filter(
     ({ candidate, term }) => !winners.get(term)?.includes(candidate),
   )
-  lines.push(...tellRefusals(view, refusals, split?.term))
+  lines.push(...describeRefusals(view, refusals, split?.term))
 
   const campaigns = within(account.campaigns, part)
   const failed = campaigns.filter(({ term }) => !winners.has(term) && term !== split?.term)
@@ -195,7 +195,7 @@ function tellDefeats(view: PartView): Line[] {
 }
 
 /** Tells the last time that a leader gave up its office for each reason. A successor's RequestVote goes without saying. */
-function tellDepartures({ facts, winners }: PartView): Line[] {
+function describeDepartures({ facts, winners }: PartView): Line[] {
   const departures = facts.flatMap(({ event, fact }): Line[] => {
     if (fact.kind === 'TimeoutNowTaken')
       return [line('needed', event, { id: 'handsOver', server: fact.leader, target: fact.server })]
@@ -212,7 +212,7 @@ function tellDepartures({ facts, winners }: PartView): Line[] {
   return groups(departures, ({ claim }) => claim.id).flatMap(([, alike]) => alike.slice(-1))
 }
 
-function tellLeadersAtEnd({ account, part, cluster, isLast }: PartView): Line[] {
+function describeLeadersAtEnd({ account, part, cluster, isLast }: PartView): Line[] {
   const victories = listFacts(account.facts, 'BecameLeader').filter(({ event }) => event < part.to.eventCount)
   const lines = runningLeaders(cluster.servers).flatMap((leader): Line[] => {
     const { id: server, currentTerm: term } = leader

@@ -17,7 +17,7 @@ const DROP_WEIGHTS: Partial<Record<MessageKind, Line['weight']>> = {
 }
 
 /** Lists what could be said of a part's faults. */
-export function tellFaults(view: PartView): Line[] {
+export function describeFaults(view: PartView): Line[] {
   const { account, part, facts } = view
   const combined: (typeof account.faults)[number][] = []
   for (const fault of within(account.faults, part)) {
@@ -38,7 +38,7 @@ export function tellFaults(view: PartView): Line[] {
   const halt = facts.find(({ fact }) => fact === account.world.halted?.fact)
   return [
     ...told.map(({ event, claim }) => line('needed', event, claim)),
-    ...tellMessageFaults(view),
+    ...describeMessageFaults(view),
     ...mistakes.map(({ event, server, bug }) => line('needed', event, { id: 'makesMistake', server, bug })),
     ...violations.map(({ after: _, ...violation }) =>
       line('needed', part.to.eventCount, { id: 'violates', violation }),
@@ -49,7 +49,7 @@ export function tellFaults(view: PartView): Line[] {
 }
 
 /** Tells the last kind of message that the user dropped, and the last delay or duplicate. */
-function tellMessageFaults({ account, part, facts }: PartView): Line[] {
+function describeMessageFaults({ account, part, facts }: PartView): Line[] {
   // What a leader sent just before it crashed is told by how far its entries got.
   const crashes = within(account.faults, part).flatMap(({ claim }) =>
     claim.id === 'crash' ? claim.servers : [],

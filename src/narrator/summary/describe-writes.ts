@@ -24,19 +24,21 @@ const listLives = (changes: readonly LogChange[]): EntryLife[] => [
 const lastEventOf = (changes: readonly LogChange[]): number => max(changes, ({ event }) => event) ?? AT_END
 
 /** Lists what could be said of a part's entries. */
-export function tellWrites(view: PartView, headingTerm: Term | null): Line[] {
+export function describeWrites(view: PartView, headingTerm: Term | null): Line[] {
   const changes = within(view.account.lives.changes, view.part)
   const ofKind = (kind: LogChange['kind']) => changes.filter((change) => change.kind === kind)
   const added = ofKind('added').filter(({ life }) => isWorthTelling(life))
   return [
-    ...tellRemovals(view, 'erased', ofKind('erased')),
-    ...tellRemovals(view, 'lost', ofKind('lost')),
-    ...tellUncommitted(view, added),
-    ...divideCommits(view, ofKind('committed')).flatMap((commits) => tellCommits(view, commits, headingTerm)),
-    ...tellMembers(ofKind('committed')),
-    ...tellCatchingUp(view, added),
-    ...tellAnswers(view),
-    ...tellWaitForOwnEntry(view),
+    ...describeRemovals(view, 'erased', ofKind('erased')),
+    ...describeRemovals(view, 'lost', ofKind('lost')),
+    ...describeUncommitted(view, added),
+    ...divideCommits(view, ofKind('committed')).flatMap((commits) =>
+      describeCommits(view, commits, headingTerm),
+    ),
+    ...describeMembers(ofKind('committed')),
+    ...describeCatchingUp(view, added),
+    ...describeAnswers(view),
+    ...describeWaitForOwnEntry(view),
   ]
 }
 
@@ -44,7 +46,7 @@ export function tellWrites(view: PartView, headingTerm: Term | null): Line[] {
 const listHolders = ({ part }: PartView, { gotIn }: EntryLife): ServerId[] =>
   sortIds([...gotIn].flatMap(([server, event]) => (event < part.to.eventCount ? server : [])))
 
-function tellRemovals({ name }: PartView, id: 'erased' | 'lost', removals: readonly LogChange[]): Line[] {
+function describeRemovals({ name }: PartView, id: 'erased' | 'lost', removals: readonly LogChange[]): Line[] {
   const byLife = groups(removals, ({ life }) => life).map(([, own]) => own)
   const alike = groups(byLife, (own) => sortIds(own.map(({ server }) => server)).join()).map(([, all]) =>
     all.flat(),
@@ -55,7 +57,7 @@ function tellRemovals({ name }: PartView, id: 'erased' | 'lost', removals: reado
   return alike.map((changes) => tell(changes, sortIds(changes.map(({ server }) => server))))
 }
 
-function tellUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
+function describeUncommitted(view: PartView, added: readonly LogChange[]): Line[] {
   const { part, world, facts, name } = view
   const open = added.filter(({ life }) => !isCommittedBy(life, part.to.eventCount))
   const held = listFacts(facts, 'CommitHeld')
@@ -105,7 +107,7 @@ function divideCommits({ account, part, facts }: PartView, commits: readonly Log
   return told.length > MAX_GROUPS + 1 ? [[...commits]] : told
 }
 
-function tellCommits(view: PartView, commits: readonly LogChange[], headingTerm: Term | null): Line[] {
+function describeCommits(view: PartView, commits: readonly LogChange[], headingTerm: Term | null): Line[] {
   const { name, world, facts } = view
   const told = commits.filter(({ life }) => isWrite(life))
   if (told.length === 0) return []
@@ -140,7 +142,7 @@ function tellCommits(view: PartView, commits: readonly LogChange[], headingTerm:
   ]
 }
 
-function tellMembers(commits: readonly LogChange[]): Line[] {
+function describeMembers(commits: readonly LogChange[]): Line[] {
   const last = commits.findLast(({ life }) => life.entry.command.kind === 'Configuration')
   const command = last?.life.entry.command
   if (last === undefined || command?.kind !== 'Configuration') return []
@@ -157,7 +159,7 @@ function tellMembers(commits: readonly LogChange[]): Line[] {
   return [line('needed', last.event, { id: 'membersChange', servers: configuration.voters, learners })]
 }
 
-function tellCatchingUp({ part, facts, name }: PartView, added: readonly LogChange[]): Line[] {
+function describeCatchingUp({ part, facts, name }: PartView, added: readonly LogChange[]): Line[] {
   const lines: Line[] = []
   const late = added.filter(({ life }) => isWrite(life) && isCommittedBy(life, part.from.eventCount))
   if (late.length > 0) {
@@ -178,7 +180,7 @@ function tellCatchingUp({ part, facts, name }: PartView, added: readonly LogChan
 /** A panel tells this many of the last answers to the user, and the last stale one to any client. */
 const MAX_ANSWERS = 3
 
-function tellAnswers({ facts }: PartView): Line[] {
+function describeAnswers({ facts }: PartView): Line[] {
   const all = listFacts(facts, 'ClientAnswered')
   const toUser = all.filter(({ client }) => client === MANUAL_CLIENT_ID).slice(-MAX_ANSWERS)
   const answers = [...new Set([...toUser, ...all.filter(({ stale }) => stale).slice(-1)])]
@@ -206,7 +208,7 @@ function tellAnswers({ facts }: PartView): Line[] {
 }
 
 /** Explains why the last panel's leader has not applied entries that are committed (§5.4.2). */
-function tellWaitForOwnEntry({ account, part, world, isLast, name }: PartView): Line[] {
+function describeWaitForOwnEntry({ account, part, world, isLast, name }: PartView): Line[] {
   const leader = isLast && account.violations.length === 0 ? findLeaderHost(world.hosts)?.server : undefined
   if (leader === undefined) return []
   const { id: server, log, commitIndex, currentTerm: term } = leader
