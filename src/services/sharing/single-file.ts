@@ -10,7 +10,7 @@ const BUILT_ATTRIBUTE = 'data-single-file'
  * Roughly the build's size, for showing download progress. The response's headers cannot be used for that,
  * because they give only the compressed size, if any.
  */
-export const SINGLE_FILE_BYTES = 11_400_000
+export const SINGLE_FILE_BYTES = 12_000_000
 
 /**
  * Resolves to the HTML of the single-file build, with no lesson or scenario added. Rejects if the download
