@@ -1,5 +1,5 @@
 import type { Lesson } from '../lessons/lesson.ts'
-import { toLesson } from '../lessons/scenario-lesson.ts'
+import { toStandaloneLesson } from '../lessons/scenario-lesson.ts'
 import { type LibraryEntry, SCENARIO_LIBRARY } from '../library/library.ts'
 
 /**
@@ -11,10 +11,8 @@ export const LIBRARY_LESSONS: readonly Lesson[] = SCENARIO_LIBRARY.map(toLibrary
 )
 
 function toLibraryLesson({ id, title, description, scenario, steps: stepDetails }: LibraryEntry): Lesson {
-  const lesson = toLesson(scenario)
-  // The title and the steps belong to the lesson, not the scene.
-  const scene = { ...scenario, name: '', steps: [] }
+  const lesson = toStandaloneLesson(id, scenario)
   // A scenario cannot store its steps' IDs, titles and assertions, so the library keeps them in a parallel list.
-  const steps = lesson.steps.map((step, i) => ({ ...step, ...stepDetails[i], scene }))
-  return { ...lesson, id, title, description, steps }
+  const steps = lesson.steps.map((step, i) => ({ ...step, ...stepDetails[i] }))
+  return { ...lesson, title, description, steps }
 }

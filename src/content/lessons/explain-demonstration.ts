@@ -1,4 +1,4 @@
-import { formatNodeName, millis, serverId } from '#core/base/ids.ts'
+import { formatDefaultNodeName, millis, serverId } from '#core/base/ids.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Bug } from '#core/scenario/bugs/bug.ts'
@@ -22,7 +22,8 @@ export function explainDemonstration(bug: Bug): Lesson {
   const { outcome } = demonstration
   const { plot, ...story } = STORIES[name]
   const harm = HARM_TEXT[plot.kind]
-  const server = formatNodeName(serverId(plot.by))
+  // Another run, with names of its own, may be on screen.
+  const server = formatDefaultNodeName(serverId(plot.by))
   const broken = buildDemonstrationScenario(bug)
   const intact = { ...broken, settings: { ...broken.settings, ...safeSettings } }
 

@@ -24,6 +24,13 @@ export function toLesson(scene: Scenario): Lesson {
   }
 }
 
+/** Like `toLesson`, for a lesson that opens its own run. The title and the steps then belong to it, not to the scene. */
+export function toStandaloneLesson(id: string, scenario: Scenario): Lesson {
+  const lesson = toLesson(scenario)
+  const scene = { ...scenario, name: '', steps: [] }
+  return { ...lesson, id, steps: lesson.steps.map((step) => ({ ...step, scene })) }
+}
+
 /** Returns the pictures for a step that asks for none. An empty list shows only the ring. */
 export const chooseDefaultPictures = (scene: Scenario): readonly PictureId[] =>
   hasOnlyElections(scene) ? [] : ['ring', 'logs']

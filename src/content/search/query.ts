@@ -14,11 +14,20 @@ import {
 } from './vocabulary.ts'
 
 const LATIN_WORD = /\p{sc=Latin}+/gu
+/** Which server a question happens to name says nothing about the step that answers it. */
+const SERVER_NAME = /\bS[1-9]\b/gi
 const LAST_OF_SEVERAL_WORDS = /\S\s+([a-z]+)$/i
 
 /** Whether a query is phrased as a question. */
 export const isQuestion = (query: string): boolean =>
   /[?？]\s*$/.test(query) || hasOpeningPhrase(query, QUESTION_WORDS)
+
+/** A query with this many words is not a name or a list of keywords. */
+const MIN_SENTENCE_WORDS = 6
+
+/** Whether a query is a question, or is as long as a spoken one, which may start with anything. */
+export const isSentence = (query: string): boolean =>
+  isQuestion(query) || countWords(query.match(/\p{sc=Han}|[^\s\p{sc=Han}]+/gu) ?? []) >= MIN_SENTENCE_WORDS
 
 /** Whether a query asks how to do something. */
 export const isHowToQuestion = (query: string): boolean => hasOpeningPhrase(query, HOW_TO_PHRASES)
@@ -37,7 +46,7 @@ function hasOpeningPhrase(query: string, phrases: readonly string[]): boolean {
 
 /** Returns a query's terms in order. "Raft" counts only on its own, because the whole course is about it. */
 export function listQueryTerms(query: string): string[] {
-  const terms = tokenize(query.normalize('NFKC')).map(({ term }) => term)
+  const terms = tokenize(query.normalize('NFKC').replace(SERVER_NAME, 'server')).map(({ term }) => term)
   return terms.every((term) => term === 'raft') ? terms : terms.filter((term) => term !== 'raft')
 }
 

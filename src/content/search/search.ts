@@ -50,9 +50,10 @@ const MIN_STEP_SHARE = 0.25
  *
  * The course is searched in the query's language if that is English, the page's language or one that was passed to
  * `addSearchLanguage`. The results are always in the page's language.
+ * @param isAboutRaft Whether the subject is beyond doubt, as that of a question in a lecture is.
  */
-export function searchCourse(query: string): CourseSearchResult[] {
-  const { terms, matches, namedLesson, scoreLessons, quote } = findMatches(query)
+export function searchCourse(query: string, { isAboutRaft = false } = {}): CourseSearchResult[] {
+  const { terms, matches, namedLesson, scoreLessons, quote } = findMatches(query, isAboutRaft)
   const start = matches.flatMap(({ passage }) =>
     'lesson' in passage && passage.lesson === namedLesson && passage.step === null ? passage : [],
   )
@@ -75,6 +76,10 @@ export function searchScenarioLibrary(query: string): LibrarySearchResult[] {
   }
   return results
 }
+
+/** Returns the terms by which a query is searched, with its spelling corrected. */
+export const readQueryTerms = (query: string): string[] =>
+  listQueryTerms(getSearchData(query).spelling.correct(query))
 
 /** Removes the last of a query's several words if it is only the start of a known word, as in `split vo`. */
 export const dropUnfinishedWord = (query: string): string =>
@@ -100,15 +105,20 @@ const NO_MATCHES: QueryMatches = {
 }
 
 /** Matches a query. If nothing matches, tries again without a last word that the user may still be typing. */
-function findMatches(typed: string): QueryMatches {
+function findMatches(typed: string, isOnTopic = false): QueryMatches {
   const query = limitQuery(typed)
   if (query === '') return NO_MATCHES
   const data = getSearchData(query)
-  const result = matchQuery(query, data)
-  return result.matches.length > 0 ? result : matchQuery(data.spelling.dropUnfinishedWord(query), data)
+  const result = matchQuery(query, data, isOnTopic)
+  if (result.matches.length > 0) return result
+  return matchQuery(data.spelling.dropUnfinishedWord(query), data, isOnTopic)
 }
 
-function matchQuery(typed: string, { index, isKnown, spelling }: SearchData): QueryMatches {
+function matchQuery(
+  typed: string,
+  { index, isKnown, spelling }: SearchData,
+  isOnTopic: boolean,
+): QueryMatches {
   const query = spelling.correct(typed)
   const terms = listQueryTerms(query)
   // Rare terms count for more in choosing the sentence to quote.
@@ -117,7 +127,8 @@ function matchQuery(typed: string, { index, isKnown, spelling }: SearchData): Qu
   return {
     terms,
     // A query on another topic may share a word with the course by chance, so it must match in full.
-    matches: isAboutRaft(query, isKnown) ? matches : matches.filter((match) => hasAll(match, terms)),
+    matches:
+      isOnTopic || isAboutRaft(query, isKnown) ? matches : matches.filter((match) => hasAll(match, terms)),
     namedLesson: isQuestion(query) ? undefined : index.findNamedLesson(terms),
     scoreLessons: () => index.scoreLessons(terms),
     quote: ({ headings: [title = ''], paragraphs }) => ({

@@ -87,9 +87,9 @@ const SYNONYM_LISTS = [
   msg('rejoin, reconnect, come back, came back'),
   msg('partition, netsplit, network split'),
   msg('isolate, cut off, disconnect, unreachable'),
-  msg('lost, lose, loss, vanish, disappear'),
+  msg('lost, lose, loss, vanish, disappear, gone'),
   msg('tolerate, tolerance, survive, withstand'),
-  msg('Byzantine, malicious, BFT, PBFT'),
+  msg('Byzantine, malicious, BFT, PBFT, lie, lying'),
   msg(
     'disk, stable storage, persist, persistent, persistence, persister, readPersist, durable, durability, save, HardState, drive, SSD',
   ),
@@ -106,7 +106,7 @@ const SYNONYM_LISTS = [
   msg('add, join, scale out, AddServer, AddNode'),
   msg('remove, removal, decommission, scale in, RemoveServer, RemoveNode, kick out, evict'),
   msg('data center, datacenter, region, availability zone, AZ, DC'),
-  msg('leadership transfer, handing over leadership, transfer leader, handoff'),
+  msg('leadership transfer, handing over leadership, transfer leader, handoff, hand over'),
   msg('batching, batch, batches'),
   msg('pipelining, pipeline'),
   // Everyday words
@@ -194,6 +194,9 @@ const STOP_WORD_LISTS = [
   ),
   msg(
     'necessary, important, useful, benefit, benefits, advantage, advantages, typical, typically, recommended, properly, mechanism, situation, deal, bother, somehow, kinda, gonna',
+  ),
+  msg(
+    'um, uh, hmm, oh, sorry, right, even, kind of, sort of, lets, say, suppose, imagine, dumb, stupid, silly, question, professor, guess, mind, super, anyways, wanna, literally',
   ),
   msg('handle, handles, handled, cope, matter, matters, reason, case'),
   QUESTION_WORD_LIST,

@@ -12,6 +12,7 @@ import type { SearchableViolationKind } from '#analysis/search/counterexample.ts
 import type { OptionalFaultGroup } from '#analysis/search/optional-faults.ts'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
 import { describeOptionalFaults } from '#content/counterexample/optional-fault-text.ts'
+import { toStandaloneLesson } from '#content/lessons/scenario-lesson.ts'
 import { describeSettingsChange } from '#content/narration/settings.ts'
 import { unreachable } from '#core/base/assert.ts'
 import type { Micros } from '#core/base/ids.ts'
@@ -25,6 +26,7 @@ import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client
 import { openWorkerPort } from '#engine/client/workers/worker-port.ts'
 import { selectActiveBugLabels } from '#services/actions/active-bugs.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
 import type {
@@ -326,8 +328,8 @@ export function resetViolationSearch(run: Run): void {
   getViolationSearchStore(run).setState(IDLE, true)
 }
 
-/** Opens a counterexample paused at time 0, with an introductory step added to its steps. */
-function openCounterexample(
+/** Opens a counterexample paused at time 0, with an introductory step added to its steps. In a lecture, it is a detour. */
+async function openCounterexample(
   run: Run,
   { scenario }: CounterexampleScenario,
   link: string | null,
@@ -341,8 +343,11 @@ function openCounterexample(
   const introduction = { ...start, text, targets: [], shows: [], question: null, notes: '' }
   const steps = [introduction, ...scenario.steps]
   closeDialog()
+  const presented = presentedLessonStore.getState()
+  if (presented !== null)
+    return presented.showDetour(toStandaloneLesson('counterexample', { ...scenario, steps }), 1)
   pausePlayback(run)
-  return openScenario(run, { ...scenario, steps, view: { ...start, selection: null } }, link)
+  await openScenario(run, { ...scenario, steps, view: { ...start, selection: null } }, link)
 }
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */

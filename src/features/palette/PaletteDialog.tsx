@@ -6,7 +6,7 @@ import { limitQuery } from '#content/search/typed-query.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
-import { presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { type PresentedLesson, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { type PastedLink, parsePastedLink } from '#services/routing/pasted-link.ts'
 import { fieldRequestStore } from '#services/ui-state/field-request.ts'
@@ -19,7 +19,7 @@ import { useQueryLanguage } from '#ui/components/hooks/use-query-language.ts'
 import { MarkedText } from '#ui/components/MarkedText.tsx'
 import { openPastedLink } from '#ui/sharing/open-pasted-link.ts'
 import { listPaletteItems, type PaletteItem, searchPaletteItems as searchLiterally } from './palette-items.ts'
-import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
+import { keepResultsInPresentation, listOutlineItems, showAsDetours } from './presentation-items.ts'
 import './palette.css'
 import '#ui/components/dialog.css'
 
@@ -32,7 +32,9 @@ const MAX_VISIBLE_RESULTS = 20
  */
 export function PaletteDialog() {
   const [query, setQuery] = useState('')
-  const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query)
+  // Read the lesson that is being presented only once, so that the results do not change when the slide does.
+  const [presented] = useState(presentedLessonStore.getState)
+  const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query, presented)
   // Hundreds of results are slow to render. Those out of sight follow in a render that typing can interrupt.
   const hasAllResults = useDeferredValue<typeof results | null>(results, null) === results
   const choose = (item: PaletteItem) => {
@@ -69,7 +71,11 @@ export function PaletteDialog() {
               <Search aria-hidden="true" />
               <Autocomplete.Input
                 aria-label={t('Search')}
-                placeholder={t('Search actions, lessons and more')}
+                placeholder={
+                  presented === null
+                    ? t('Search actions, lessons and more')
+                    : t('Type a question about Raft, a slide or an action')
+                }
               />
               <DialogCloseButton />
             </div>
@@ -126,12 +132,11 @@ const Result = ({ item, onChoose }: { item: PaletteItem; onChoose: (item: Palett
  * Returns the `results` for a query, and its `link` if it is a pasted one. `findBestLessonMatch` searches the lessons
  * for any other text. `languageNotice` says why the lessons cannot be searched yet, if they cannot.
  */
-function usePaletteSearch(typed: string) {
+function usePaletteSearch(typed: string, presented: PresentedLesson | null) {
   const query = limitQuery(typed)
-  const { lessons, searchPalette, findLessonItems, languageNotice } = useSearchableCourse(query)
+  const { lessons, searchPalette, findLessonItems, answerQuestion, languageNotice } =
+    useSearchableCourse(query)
   const mainRun = useRun()
-  // Read the lesson that is being presented only once, so that the results do not change when the slide does.
-  const [presented] = useState(presentedLessonStore.getState)
   const allItems = useMemo(
     () => [
       ...listPaletteItems(getActiveViewRun() ?? mainRun, lessons),
@@ -146,10 +151,12 @@ function usePaletteSearch(typed: string) {
   )
   const link = useMemo(() => parsePastedLink(typed), [typed])
   const results = useMemo(() => {
+    const answers = presented !== null && link === null ? answerQuestion(items, query) : null
+    if (presented !== null && answers !== null) return showAsDetours(answers, presented)
     const matches = link === null ? searchPalette(items, query, findLessonItems(query)) : listLinkItems(link)
     // During a presentation, rewrite and reorder the results so that they lead to its slides where possible.
     return keepResultsInPresentation(matches, presented, query)
-  }, [items, query, link, searchPalette, findLessonItems, presented])
+  }, [items, query, link, searchPalette, findLessonItems, answerQuestion, presented])
   const findBestLessonMatch = (text: string) =>
     keepResultsInPresentation(findLessonItems(text), presented, text)[0]
   return { results, link, languageNotice, findBestLessonMatch }
@@ -161,7 +168,11 @@ const listLinkItems = (link: PastedLink): PaletteItem[] =>
 type PaletteSearch = typeof import('./palette-search.ts')
 
 /** The fallback search. It matches the typed words literally, and does not look inside the lessons. */
-const LITERAL_SEARCH: PaletteSearch = { searchPalette: searchLiterally, findLessonItems: () => [] }
+const LITERAL_SEARCH: PaletteSearch = {
+  searchPalette: searchLiterally,
+  findLessonItems: () => [],
+  answerQuestion: () => null,
+}
 
 const NO_LESSONS: readonly never[] = []
 
@@ -175,16 +186,10 @@ function useSearchableCourse(query: string) {
   // search the course, so it passes an empty query.
   const languageNotice = useQueryLanguage(isAssignment ? '' : query)
   const lessons = useCourseLessons()
-  const { searchPalette, findLessonItems } = useLoadedSearch()
+  const search = useLoadedSearch()
   if (isAssignment)
-    return {
-      lessons: NO_LESSONS,
-      searchPalette,
-      findLessonItems: LITERAL_SEARCH.findLessonItems,
-      languageNotice,
-    }
-  if (languageNotice !== null) return { lessons, ...LITERAL_SEARCH, languageNotice }
-  return { lessons, searchPalette, findLessonItems, languageNotice }
+    return { lessons: NO_LESSONS, ...LITERAL_SEARCH, searchPalette: search.searchPalette, languageNotice }
+  return { lessons, ...(languageNotice === null ? search : LITERAL_SEARCH), languageNotice }
 }
 
 /** Returns the full search once it has loaded, and until then one that finds only literal matches. */
@@ -192,7 +197,9 @@ function useLoadedSearch(): PaletteSearch {
   const [search, setSearch] = useState(LITERAL_SEARCH)
   useEffect(() => {
     trackWork(import('./palette-search.ts'))
-      .then(({ searchPalette, findLessonItems }) => setSearch({ searchPalette, findLessonItems }))
+      .then(({ searchPalette, findLessonItems, answerQuestion }) =>
+        setSearch({ searchPalette, findLessonItems, answerQuestion }),
+      )
       .catch(notifyChunkLoadError)
   }, [])
   return search

@@ -53,6 +53,7 @@ const CATEGORIES = [
   msg('Page'),
   msg('Setting'),
   msg('Rule'),
+  msg('Broken rule'),
   msg('Scenario'),
   msg('Lesson'),
   msg('Outage'),

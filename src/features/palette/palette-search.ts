@@ -5,11 +5,12 @@
 
 import { sort } from 'd3-array'
 import { dequal } from 'dequal'
-import { isHowToQuestion, isQuestion, isWhyQuestion, listQueryTerms } from '#content/search/query.ts'
+import { isHowToQuestion, isSentence, isWhyQuestion, listQueryTerms } from '#content/search/query.ts'
 import { type CourseSearchResult, dropUnfinishedWord, searchCourse } from '#content/search/search.ts'
 import { isCitation } from '#content/search/tokenize.ts'
 import { linkToLesson, type PaletteItem, searchPaletteItems } from './palette-items.ts'
 import { findReasonItem } from './reason-search.ts'
+import { findRunItems } from './run-search.ts'
 
 /** The most commands that are offered because they share terms with the query. */
 const MAX_SUGGESTED_COMMANDS = 3
@@ -30,6 +31,16 @@ export function searchPalette(
   return results.length > 0 ? results : rankResults(items, dropUnfinishedWord(query), lessons)
 }
 
+/**
+ * Returns the results for a question from the audience, or `null` if the query is something else. A reason would
+ * only say the answer, so the results are runs that show it.
+ */
+export function answerQuestion(items: readonly PaletteItem[], query: string): readonly PaletteItem[] | null {
+  if (!isSentence(query)) return null
+  const itemsWithoutReasons = items.filter(({ category }) => category !== 'Why?')
+  return rankResults(itemsWithoutReasons, query, findRunItems(query))
+}
+
 function rankResults(
   items: readonly PaletteItem[],
   query: string,
@@ -42,7 +53,7 @@ function rankResults(
   const commands = suggestCommands(items, terms, MIN_COVERAGE[isHowTo ? 'howTo' : 'other'])
   // A citation names a figure or section of the Raft paper, such as "Figure 8" or "5.4.2".
   const hasCitation = terms.some(isCitation)
-  if (!hasCitation && !isQuestion(query)) return withoutRepeats([...literal, ...lessons, ...commands])
+  if (!hasCitation && !isSentence(query)) return withoutRepeats([...literal, ...lessons, ...commands])
 
   // The query is a question or a citation. Its short words and numbers occur inside many other words, so most literal
   // matches are accidents. Keep only those that match by name, or that have every term.

@@ -2,13 +2,14 @@ import { expect, test, vi } from 'vitest'
 import { READY_LECTURES } from '#content/lectures/ready-lectures.ts'
 import { COURSE_LESSONS } from '#content/lessons/course/course.ts'
 import { includeSteps } from '#content/lessons/include.ts'
-import { BLANK_LESSON } from '#content/lessons/lesson.ts'
+import { BLANK_LESSON, getDemonstrationId } from '#content/lessons/lesson.ts'
 import { getLesson } from '#content/lessons/testing/lesson-text.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { buildOutline } from '#services/lesson-player/outline.ts'
+import { findExample } from './find-example.ts'
 import { listPaletteItems } from './palette-items.ts'
-import { findLessonItems, searchPalette } from './palette-search.ts'
-import { keepResultsInPresentation, listOutlineItems } from './presentation-items.ts'
+import { answerQuestion, findLessonItems, searchPalette } from './palette-search.ts'
+import { keepResultsInPresentation, listOutlineItems, showAsDetours } from './presentation-items.ts'
 
 /** Searches the palette during a lecture of the given lessons. */
 function search(query: string, ...lessons: string[]) {
@@ -22,6 +23,8 @@ function search(query: string, ...lessons: string[]) {
     showDetour: vi.fn(),
   }
   const items = [...listPaletteItems(new Run(), COURSE_LESSONS), ...listOutlineItems(state)]
+  const answers = answerQuestion(items, query)
+  if (answers !== null) return { state, results: showAsDetours(answers, state) }
   const results = searchPalette(items, query, findLessonItems(query))
   return { state, results: keepResultsInPresentation(results, state, query) }
 }
@@ -56,3 +59,32 @@ test('a slide whose text merely has the words somewhere is not moved to the top'
   const { results } = search('add a server', 'raft-in-45-minutes')
   expect(results.map(({ category }) => category).indexOf('In this presentation')).toBeGreaterThan(0)
 })
+
+test.for([
+  ['S3 has been down for ages and missed like fifty entries, how does it catch up', 'long-absent'],
+  [
+    'How does the lease thing work for reads, and isn’t that kind of cheating?',
+    'may-the-leader-answer-alone',
+  ],
+  [
+    'If S4 votes for S2 and then reboots and forgets, could it vote for S5 in the same term?',
+    'what-must-be-on-disk',
+  ],
+  ['wait so three of the five crash and then what', 'more-than-half-down'],
+  ['what if a server votes twice', getDemonstrationId('vote-twice')],
+] as const)('the spoken question "%s" finds %s', ([question, id]) => {
+  const { results } = search(question, 'two-leaders')
+  expect(results.slice(0, 4).map(({ opens }) => opens?.id)).toContain(id)
+})
+
+test('a question lists each step once', () => {
+  const steps = search('Does a candidate vote for itself?', 'two-leaders').results.flatMap(({ opens }) =>
+    opens ? `${opens.id}/${opens.step}` : [],
+  )
+  expect(steps).toEqual([...new Set(steps)])
+})
+
+test('a scenario without steps is a detour too', () =>
+  expect(findExample({ kind: 'scenario', id: 'fresh' }).steps.map(({ scene }) => scene?.servers)).toEqual([
+    5,
+  ]))

@@ -4,6 +4,7 @@
 import { dequal } from 'dequal'
 import { escapePattern } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
+import { trackWork } from '#engine/client/pending-work.ts'
 import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -27,8 +28,7 @@ export const listOutlineItems = ({ sections, goToStep }: PresentedLesson): Palet
 
 /**
  * Adapts search results to the presentation. A result that opens a step of the presentation jumps to that step, and is
- * ranked above other lessons and scenarios. The speaker window, which has the presenter's notes, gets no result that
- * would navigate away from it.
+ * ranked above other lessons and scenarios.
  * @param presented The lesson that is being presented, or `null` if there is none.
  */
 export function keepResultsInPresentation(
@@ -36,17 +36,24 @@ export function keepResultsInPresentation(
   presented: PresentedLesson | null,
   query: string,
 ): readonly PaletteItem[] {
-  const redirected =
-    presented === null ? results : results.map((item) => redirect(withoutExcerpt(item), presented))
-  const allowed = currentRoute().kind === 'speaker' ? withoutNavigation(redirected) : redirected
-  return promotePresentedSteps(withoutRepeatedSteps(allowed), query)
+  if (presented === null) return results
+  const redirected = results.filter(isAllowed).map((item) => redirect(withoutExcerpt(item), presented))
+  return promotePresentedSteps(withoutRepeatedSteps(redirected), query)
 }
 
-/** Removes the results that lead to another page. A glossary term stays for its definition, but opens nothing. */
-const withoutNavigation = (items: readonly PaletteItem[]): PaletteItem[] =>
-  items
-    .map((item) => (item.category === 'Glossary' ? withoutAction(item) : item))
-    .filter((item) => !opensLessonOrScenario(item) && item.category !== 'Page')
+/**
+ * Adapts the results for a question from the audience. Each run is listed once and plays as a detour, even if it is on
+ * another slide, so that the presenter keeps their place.
+ */
+export const showAsDetours = (results: readonly PaletteItem[], presented: PresentedLesson): PaletteItem[] =>
+  results
+    .filter((item, i) => !item.opens || results.findIndex(({ opens }) => dequal(opens, item.opens)) === i)
+    .filter(isAllowed)
+    .map((item) => toDetour(item, presented))
+
+/** The speaker window, which has the presenter's notes, gets no result that would navigate away from it. */
+const isAllowed = ({ category }: PaletteItem): boolean =>
+  category !== 'Page' || currentRoute().kind !== 'speaker'
 
 /** Keeps only the first of identical results within the presentation. `redirect` can make two results identical. */
 const withoutRepeatedSteps = (items: readonly PaletteItem[]): PaletteItem[] =>
@@ -77,8 +84,6 @@ function matchesWell({ label, description }: PaletteItem, query: string): boolea
 /** Hides a result's excerpt, which may be the answer to a question that the audience has yet to be asked. */
 const withoutExcerpt = ({ excerpt: _, ...item }: PaletteItem): PaletteItem => item
 
-const withoutAction = ({ opens: _opens, run: _run, ...item }: PaletteItem): PaletteItem => item
-
 /** False for a step of the presentation, because `redirect` removes `opens` from such an item. */
 const opensLessonOrScenario = ({ opens }: PaletteItem): boolean => opens !== undefined
 
@@ -88,22 +93,21 @@ const isSame = (a: PaletteItem, b: PaletteItem): boolean =>
   a.category === b.category && a.label === b.label && a.detail === b.detail
 
 /** Makes an item that opens a lesson or scenario jump to that step if it is presented, or else open it as a detour. */
-function redirect(item: PaletteItem, { sections, goToStep, showDetour }: PresentedLesson): PaletteItem {
+function redirect(item: PaletteItem, presented: PresentedLesson): PaletteItem {
+  const { sections, goToStep } = presented
   const { opens, ...otherFields } = item
   if (opens === undefined) return item
-  const { kind, id, step } = opens
-  const index = sections
-    .flatMap(({ steps }) => steps)
-    .findIndex(({ address }) => dequal(address, { kind, id, step }))
-  if (index !== -1)
-    return { ...otherFields, category: 'In this presentation', run: () => goToStep(index + 1) }
-  const run = () =>
-    void import('#content/built-in/find-includable.ts')
-      .then(({ findIncludable: findBuiltInLessonOrScenario }) => {
-        const lesson = findBuiltInLessonOrScenario({ kind, id })
-        if (lesson !== undefined) showDetour(lesson, step)
-        else item.run?.()
-      })
-      .catch(notifyChunkLoadError)
-  return { ...item, run }
+  const index = sections.flatMap(({ steps }) => steps).findIndex(({ address }) => dequal(address, opens))
+  if (index === -1) return toDetour(item, presented)
+  return { ...otherFields, category: 'In this presentation', run: () => goToStep(index + 1) }
+}
+
+function toDetour(item: PaletteItem, { showDetour }: PresentedLesson): PaletteItem {
+  const { opens } = item
+  if (opens === undefined) return item
+  const show = async () => {
+    const { findExample } = await import('./find-example.ts')
+    showDetour(findExample(opens), opens.step)
+  }
+  return { ...item, run: () => void trackWork(show().catch(notifyChunkLoadError)) }
 }

@@ -21,6 +21,7 @@ import { ActionBar } from '#ui/controls/actions/ActionBar.tsx'
 import { SeekBar } from '#ui/controls/playback/SeekBar.tsx'
 import type { LessonEndAction } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { ExitPresentationButton } from '#ui/lesson/present-mode/ExitPresentationButton.tsx'
+import { SEARCH_HOTKEY } from '#ui/workspace/SiteHeader.tsx'
 import { SummaryButton } from '#ui/workspace/SummaryButton.tsx'
 import { getPresentationNextLabel } from './control/navigation.ts'
 import { PlaybackButtons } from './control/PlaybackButtons.tsx'
@@ -144,6 +145,8 @@ function ToolsMenu({ hasCluster }: Pick<Props, 'hasCluster'>) {
     </Button>
   )
   const items: MenuItems = [
+    { kind: 'command', command: 'dialog.palette', label: t('Search for an answer…'), hotkey: SEARCH_HOTKEY },
+    { kind: 'command', command: 'dialog.rules', label: t('Break a rule…'), showsShortcut: true },
     hasCluster && { kind: 'command', command: 'debugger.algorithm', showsShortcut: true },
     hasCluster && { kind: 'command', command: 'dialog.summary' },
     hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },

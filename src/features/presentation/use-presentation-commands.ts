@@ -22,7 +22,7 @@ import { openSpeakerWindow } from './speaker/connection.ts'
 /** The keyboard options for a slide that shows text or an experiment instead of a cluster. */
 const SCOPE_WITHOUT_CLUSTER = {
   // The only app-wide commands that stay on.
-  only: ['presentation.toggle', 'dialog.qrCode', 'page.cancel'],
+  only: ['presentation.toggle', 'dialog.qrCode', 'dialog.palette', 'dialog.rules', 'page.cancel'],
   // A key that an experiment's focused control needs goes to that control, instead of running a command.
   focusOwnsKey: experimentControlOwnsKey,
 } as const

@@ -1,12 +1,16 @@
 import { RotateCcw } from 'lucide-react'
 import { useState } from 'react'
+import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
+import { showsCluster } from '#services/lesson-player/current-step.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { BUILD_SOLUTION_URL_FRAGMENT } from '#services/routing/routes.ts'
 import { closeDialog, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { FeatureSlot } from '#ui/components/extensions/registry.ts'
+import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { tRich } from '#ui/components/rich-message.ts'
 import { BugField } from './BugField.tsx'
 import { listBugSections } from './bug-sections.ts'
@@ -22,7 +26,10 @@ import './bugs.css'
 export function BreakRuleDialog() {
   const editor = useDraftSettings()
   const { settings, clockRates, commit, disabled } = editor
-  const activeBugs = listActiveBugs(settings, clockRates)
+  const isInLecture = useStore(presentedLessonStore) !== null
+  // A slide without a cluster has no rule to break, but can still lead to a demonstration.
+  const hasCluster = useLessonState(showsCluster) || !isInLecture
+  const activeBugs = hasCluster ? listActiveBugs(settings, clockRates) : []
   const restoreAll = () => commit(Object.assign({}, ...activeBugs.map(({ safeSettings }) => safeSettings)))
   const focusedSetting = useUiState((state) => state.focusedSetting)
   useRevealSetting(focusedSetting, '.bug[data-broken]')
@@ -40,20 +47,26 @@ export function BreakRuleDialog() {
   return (
     <DialogFrame
       title={t('Break a rule')}
-      description={t(
-        'Break a rule to see why Raft needs it. The change takes effect at the current time and can be undone.',
-      )}
+      description={
+        hasCluster
+          ? t(
+              'Break a rule to see why Raft needs it. The change takes effect at the current time and can be undone.',
+            )
+          : t('Break a rule to see why Raft needs it')
+      }
       shape="side"
       footer={
-        <div className="settings-footer">
-          <FeatureSlot name="safetyActions" />
-          <Button small disabled={disabled || activeBugs.length === 0} onClick={restoreAll}>
-            <RotateCcw aria-hidden="true" /> {t('Enforce all')}
-          </Button>
-        </div>
+        hasCluster && (
+          <div className="settings-footer">
+            <FeatureSlot name="safetyActions" />
+            <Button small disabled={disabled || activeBugs.length === 0} onClick={restoreAll}>
+              <RotateCcw aria-hidden="true" /> {t('Enforce all')}
+            </Button>
+          </div>
+        )
       }
     >
-      {disabled && <RunEndedNotice />}
+      {disabled && hasCluster && <RunEndedNotice />}
       <input
         type="search"
         className="field bug-search"
@@ -77,20 +90,22 @@ export function BreakRuleDialog() {
               {count > 0 && <b>{t('{count} broken', { count })}</b>}
             </summary>
             {bugs.map((bug) => (
-              <BugField key={bug.name} bug={bug} editor={editor} />
+              <BugField key={bug.name} bug={bug} editor={editor} hasCluster={hasCluster} />
             ))}
           </details>
         )
       })}
-      <p className="bug-other">
-        {tRich('To try any other bug, change a line of <link>the working solution in Build Raft</link>.', {
-          link: (text) => (
-            <a href={BUILD_SOLUTION_URL_FRAGMENT} onClick={closeDialog}>
-              {text}
-            </a>
-          ),
-        })}
-      </p>
+      {!isInLecture && (
+        <p className="bug-other">
+          {tRich('To try any other bug, change a line of <link>the working solution in Build Raft</link>.', {
+            link: (text) => (
+              <a href={BUILD_SOLUTION_URL_FRAGMENT} onClick={closeDialog}>
+                {text}
+              </a>
+            ),
+          })}
+        </p>
+      )}
     </DialogFrame>
   )
 }

@@ -27,26 +27,28 @@ const HARM_LABELS: Readonly<Record<BugHarm, string>> = {
 interface BugFieldProps {
   readonly bug: Bug
   readonly editor: DraftSettings
+  /** Whether a cluster is in view, whose rule the switch could break. */
+  readonly hasCluster?: boolean
 }
 
 /**
  * The controls for one bug: a switch that enforces or breaks the rule, the harm that breaking it does, and a button
  * that plays a demonstration.
  */
-export function BugField({ bug, editor }: BugFieldProps) {
+export function BugField({ bug, editor, hasCluster = true }: BugFieldProps) {
   const run = useRun()
   const id = useId()
   // In a comparison, these are the settings of its second run.
   const canPlay = useUiState(activeComparison) === null && !isEmbedded()
   const { settings, clockRates, commit, disabled } = editor
   const { key, about, harm, section, safeSettings, unsafeSettings, needsClockDrift } = bug
-  const isActive = isBugActive(bug, settings, clockRates)
+  const isActive = hasCluster && isBugActive(bug, settings, clockRates)
   // Client sessions are optional in the paper, so turning them off does not count as breaking a rule.
   const isOptional = key === 'sessions'
   const isBroken = isActive && !isOptional
   const harmsSafety = harm === 'safety'
   // Some bugs also need clocks that drift apart. A switch can turn such a bug off, but cannot turn it on.
-  const hasSwitch = needsClockDrift === undefined || isActive
+  const hasSwitch = hasCluster && (needsClockDrift === undefined || isActive)
   // Several warnings may involve this setting. Show the first whose severity matches the bug's harm.
   const warning = isBroken
     ? findSettingsWarnings(settings, clockRates).find(

@@ -12,6 +12,20 @@ import { getCurrentStep, type LessonState } from './lesson-state.ts'
 /** Whether the current step asks for a prediction, which is neither graded nor marked as wrong. */
 export const isPredictionStep = (state: LessonState): boolean => getCurrentStep(state)?.isPrediction === true
 
+/**
+ * Whether the closing slide is shown. If the steps only explain the user's own scenario, there is no closing slide, and
+ * the cluster stays in view so that the presenter can go on with it.
+ */
+export const isAtEnd = ({ isFinished, lesson }: LessonState): boolean =>
+  isFinished && !explainsScenario(lesson)
+
+/** Whether the title slide or the closing slide takes the place of the current step. */
+export const isOutsideSteps = (state: LessonState): boolean => state.isAtTitle || isAtEnd(state)
+
+/** Whether the presented slide has a cluster to act on. */
+export const showsCluster = (state: LessonState): boolean =>
+  getCurrentStep(state)?.scene !== null && !isOutsideSteps(state)
+
 /** Whether a step needs a caption beside its picture. A text-only step shows its text in place of a picture instead. */
 export const needsCaption = (step: LessonStep): boolean =>
   step.question !== null || (step.text !== '' && !isTextStep(step))

@@ -16,9 +16,15 @@ import { getLessonStore, type LessonState, startLesson } from './lesson-state.ts
  * Plays a lesson in the current run, from its step `entryIndex`, as the sequel to an answer or an experiment. Going back from
  * that step, or on from the last, returns to the current one. A second detour replaces the first, and returns to the same place.
  */
-export function startDetour(run: Run, lesson: Lesson, entryIndex = 0): void {
+export function startDetour(run: Run, lesson: Lesson, entryIndex = 0, { plays = false } = {}): void {
   const state = getLessonStore(run).getState()
-  void startLesson(run, lesson, entryIndex, { ...(state.detourFrom ?? getOrigin(state)), entryIndex })
+  void startLesson(
+    run,
+    lesson,
+    entryIndex,
+    { ...(state.detourFrom ?? getOrigin(state)), entryIndex },
+    { plays },
+  )
 }
 
 function getOrigin({
@@ -36,19 +42,24 @@ function getOrigin({
  * Like `startDetour`, at any moment. The detour gets a run of its own, so the interrupted one keeps its edits, its position
  * and its attempt at a goal. Any comparison closes. Resolves when the detour has ended, or at once if it replaces another.
  */
-export function interruptWithDetour(interrupted: Run, lesson: Lesson, entryIndex: number): Promise<void> {
+export function interruptWithDetour(
+  interrupted: Run,
+  lesson: Lesson,
+  entryIndex: number,
+  { plays = false } = {},
+): Promise<void> {
   const state = getLessonStore(interrupted).getState()
   cancelWaitingActions(interrupted)
   closeWhy(interrupted)
   if (state.detourFrom !== null) {
     endComparison()
-    return Promise.resolve(startDetour(interrupted, lesson, entryIndex))
+    return Promise.resolve(startDetour(interrupted, lesson, entryIndex, { plays }))
   }
   pausePlayback(interrupted)
   const run = createLessonRun(lesson)
   // The steps of the user's own scenario are no lesson to go on with.
   const origin = explainsScenario(state.lesson) ? { ...state, lesson: BLANK_LESSON, index: -1 } : state
-  void startLesson(run, lesson, entryIndex, { ...getOrigin(origin), entryIndex })
+  void startLesson(run, lesson, entryIndex, { ...getOrigin(origin), entryIndex }, { plays })
   run.player.start()
   run.start(interrupted.makePort ?? undefined)
   setDetour({ run, interrupted })

@@ -269,12 +269,16 @@ function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: num
   return Math.max(0, lastPassed)
 }
 
-/** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
+/**
+ * Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed.
+ * @param plays Whether to play the run up to the step, instead of jumping there.
+ */
 export function startLesson(
   run: Run,
   lesson: Lesson,
   index = 0,
   detourFrom: DetourOrigin | null = null,
+  { plays = false } = {},
 ): Promise<void> {
   const { scenario } = run.state.getState()
   const isOpen = lesson.steps.some(({ scene }) => scene === scenario)
@@ -284,7 +288,7 @@ export function startLesson(
   )
   const lastIndex = lesson.steps.length - 1
   const clampedIndex = Math.max(0, Math.min(index, lastIndex))
-  return jumpToStep(run, clampedIndex)
+  return plays ? animateToStep(run, clampedIndex) : jumpToStep(run, clampedIndex)
 }
 
 /** Makes a step the current one without seeking or opening anything. The run must hold the step's scene already. */

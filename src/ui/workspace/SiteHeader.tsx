@@ -15,7 +15,7 @@ import { KeyHint } from './KeyHint.tsx'
 import { tryLeaveComparison } from './leave-comparison.ts'
 import './header.css'
 
-const SEARCH_HOTKEY = IS_APPLE_DEVICE ? '⌘K' : 'Ctrl+K'
+export const SEARCH_HOTKEY = IS_APPLE_DEVICE ? '⌘K' : 'Ctrl+K'
 
 interface Props {
   /** The page's main actions, such as Share, shown at the end of the header. */

@@ -5,6 +5,7 @@
 // simulator can be presented too. Its steps then form a lesson that explains the scenario.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
+import { isDemonstration, type Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -26,13 +27,12 @@ import {
   type LessonState,
   returnToStep,
 } from '#services/lesson-player/lesson-state.ts'
-import { buildOutline, presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { buildOutline, type PresentedLesson, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.ts'
 import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
-import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { turnSummaryPage } from '#ui/summary/turn-page.ts'
@@ -208,26 +208,22 @@ export const getMainLesson = (state: LessonState): LessonPosition => state.detou
 export const getPresentedStepNumber = (state: LessonState): number =>
   state.isAtTitle ? 0 : getMainLesson(state).index + 1
 
-/** While mounted, offers the run's lesson to the outline and the command palette, which jump with `onJump`. */
-export function useOfferPresentedLesson(onJump: (stepNumber: number) => void): void {
-  const run = useRun()
+/** Shows another lesson from one of its steps (1-based), and then returns to the slide. */
+export function showDetour(run: Run, lesson: Lesson, stepNumber: number): void {
+  leaveComparison(run)
+  // A demonstration's first step says what to watch, and Next plays it.
+  void interruptWithDetour(run, lesson, stepNumber - 1, { plays: !isDemonstration(lesson.id) })
+}
+
+/** While mounted, offers the run's lesson to the outline, the command palette and the dialogs, which move through it. */
+export function useOfferPresentedLesson(moves: Pick<PresentedLesson, 'goToStep' | 'showDetour'>): void {
   const lesson = useLessonState((state) => getMainLesson(state).lesson)
   const stepNumber = useLessonState(getPresentedStepNumber)
-  const goToStep = useEffectEvent(onJump)
+  const goToStep = useEffectEvent(moves.goToStep)
+  const showDetour = useEffectEvent(moves.showDetour)
   const sections = useMemo(() => buildOutline(lesson), [lesson])
   useEffect(() => {
-    presentedLessonStore.setState(
-      {
-        sections,
-        stepNumber,
-        goToStep,
-        showDetour(detour, stepNumber) {
-          leaveComparison(run)
-          void interruptWithDetour(run, detour, stepNumber - 1)
-        },
-      },
-      true,
-    )
+    presentedLessonStore.setState({ sections, stepNumber, goToStep, showDetour }, true)
     return () => presentedLessonStore.setState(null, true)
-  }, [run, sections, stepNumber])
+  }, [sections, stepNumber])
 }

@@ -2,9 +2,8 @@
 // the speaker window both use it.
 
 import type { ReactNode } from 'react'
-import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
-import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { isAtEnd } from '#services/lesson-player/current-step.ts'
 import { useEventHeadline } from '#ui/caption/EventCaption.tsx'
 import { useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
@@ -13,19 +12,6 @@ import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { getRecapText } from '#ui/lesson/slide/slide-text.ts'
 
 const END_TITLE = t('The end')
-
-/**
- * Whether the closing slide is shown. If the steps only explain the user's own scenario, there is no closing slide, and
- * the cluster stays in view so that the presenter can go on with it.
- */
-const isAtEnd = ({ isFinished, lesson }: LessonState): boolean => isFinished && !explainsScenario(lesson)
-
-/** Whether the title slide or the closing slide takes the place of the current step. */
-export const isOutsideSteps = (state: LessonState): boolean => state.isAtTitle || isAtEnd(state)
-
-/** Whether the presented slide has a cluster to act on. */
-export const showsCluster = (state: LessonState): boolean =>
-  getCurrentStep(state)?.scene !== null && !isOutsideSteps(state)
 
 interface Props {
   /** The size in CSS pixels below which text does not go. */

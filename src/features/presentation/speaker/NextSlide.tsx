@@ -4,13 +4,14 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
+import { listServerNames, type Scenario } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { freezeSlide } from '#services/lesson-player/freeze-slide.ts'
 import { startRunToFreeze } from '#services/lesson-player/frozen-run.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { useElementSize } from '#ui/components/hooks/browser.ts'
-import { RunContext } from '#ui/components/hooks/run-context.ts'
+import { RunContext, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { getSlideText } from '#ui/lesson/slide/slide-text.ts'
@@ -31,18 +32,25 @@ export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
   const container = useRef<HTMLDivElement>(null)
   const scale = useElementSize(container, {}).width / SLIDE_SIZE.width
   const title = getSlideTitle(lesson, upcoming)
+  // A page has one set of server names, and those are the current slide's.
+  const names = useRunState(({ scenario }) => listNames(scenario))
+  const canDraw = frozen === null || listNames(frozen.state.getState().scenario) === names
   return (
     <section className="speaker-upcoming" aria-label={t('Next')}>
       <h2>{t('Next')}</h2>
-      <p className="visually-hidden">
+      <p className={canDraw ? 'visually-hidden' : undefined}>
         <MarkupLine text={title} />
       </p>
       <div className="speaker-upcoming-frame" ref={container} inert aria-hidden="true">
-        <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>{frozen && <FrozenSlide run={frozen} />}</div>
+        <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>
+          {frozen && canDraw && <FrozenSlide run={frozen} />}
+        </div>
       </div>
     </section>
   )
 }
+
+const listNames = ({ initial }: Scenario): string => listServerNames(initial).filter(Boolean).join()
 
 function getSlideTitle(lesson: Lesson, { index, kind }: UpcomingSlide): string {
   if (kind === 'end') return t('The end')

@@ -157,7 +157,10 @@ function SpeakerControls({
   const stepCount = useLessonState((state) => getMainLesson(state).lesson.steps.length)
   const goToStep = (newStepNumber: number) => send({ kind: 'goToStep', stepNumber: newStepNumber })
   // List the lesson's steps in this window's outline and command palette.
-  useOfferPresentedLesson(goToStep)
+  useOfferPresentedLesson({
+    goToStep,
+    showDetour: (lesson, entry) => send({ kind: 'showDetour', lesson, stepNumber: entry }),
+  })
   const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()
   usePointerTrail(true, (piece) => send({ kind: 'point', piece: toPictureFractions(piece) }))

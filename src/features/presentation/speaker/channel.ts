@@ -73,6 +73,8 @@ export type PresenterCommand =
   | ({ readonly kind: 'answer' } & Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed'>)
   /** Plays another lesson, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly lesson: Lesson }
+  /** Likewise, for a lesson that the search or a dialog has found, from one of its steps. */
+  | { readonly kind: 'showDetour'; readonly lesson: Lesson; readonly stepNumber: number }
   | { readonly kind: 'endDetour' }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly edit: EditOperation }

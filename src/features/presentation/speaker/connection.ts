@@ -41,6 +41,7 @@ import {
   getUpcomingSlide,
   goToPresentationStep,
   returnToPresentation,
+  showDetour,
   useOfferPresentedLesson,
 } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
@@ -56,7 +57,10 @@ export function useSpeakerWindowConnection(): boolean {
   const [hasSpeaker, setHasSpeaker] = useState(false)
   useEffect(() => connectSpeakerWindow(run, setHasSpeaker), [run])
   // List the lesson's slides in the outline and the command palette, and jump to the one that is chosen there.
-  useOfferPresentedLesson((stepNumber) => goToPresentationStep(run, stepNumber))
+  useOfferPresentedLesson({
+    goToStep: (stepNumber) => goToPresentationStep(run, stepNumber),
+    showDetour: (lesson, stepNumber) => showDetour(run, lesson, stepNumber),
+  })
   useClicker()
   return hasSpeaker
 }
@@ -192,6 +196,8 @@ function executeCommand(
     }
     case 'detour':
       return startDetour(run, command.lesson)
+    case 'showDetour':
+      return showDetour(run, command.lesson, command.stepNumber)
     case 'endDetour':
       return returnToPresentation(run)
     case 'edit': {

@@ -4,6 +4,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
 import { interruptWithDetour } from '#services/lesson-player/detour.ts'
 import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { currentBrowserNavigation, startExcursion } from '#services/routing/navigation.ts'
 import { lessonUrlFragment } from '#services/routing/routes.ts'
 import { closeDialog, isPresenting, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -20,7 +21,8 @@ export function visitLesson(run: Run, id: string, stepId?: string): void {
   const { lesson, detourFrom } = getLessonStore(run).getState()
   const isInLesson = detourFrom !== null || !explainsScenario(lesson)
   const { route } = currentBrowserNavigation()
-  if (route.kind === 'cluster' ? isPresenting() : isInLesson && route.kind !== 'lessonEditor')
+  const isDetour = route.kind === 'cluster' ? isPresenting() : isInLesson && route.kind !== 'lessonEditor'
+  if (isDetour || route.kind === 'speaker')
     void trackWork(loadDetour(run, id, stepId).catch(notifyChunkLoadError))
   else startExcursion(lessonUrlFragment(id, stepId))
 }
@@ -36,6 +38,9 @@ async function loadDetour(run: Run, id: string, stepId: string | undefined): Pro
   // The user may have gone on during the download.
   if (typeof lesson === 'string' || !isAtSameStep()) return
   const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, ...(stepId && { stepId }) })
+  // The speaker window's run only mirrors the projector's, where the detour belongs.
+  if (currentBrowserNavigation().route.kind === 'speaker')
+    return presentedLessonStore.getState()?.showDetour(lesson, stepNumber)
   void interruptWithDetour(run, lesson, stepNumber - 1).then(
     () => isAtSameStep() && trackWork(restoreFeatureView()),
   )

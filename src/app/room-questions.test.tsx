@@ -1,0 +1,59 @@
+// @module-tag slow
+// Answering a question from the audience, through the Tools menu of present mode.
+
+import { screen, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, test } from 'vitest'
+import { chooseFromMenu, clickButton } from './testing/controls.ts'
+import { click, playUntil, press, renderApp, settled } from './testing/render-app.tsx'
+import { readTexts } from './testing/simulator.ts'
+
+const readSlide = () => readTexts('.slide-words, .presentation-position')
+const isPlaying = () => document.querySelector('[data-animating]') !== null
+
+async function presentSlide(id: string, slide: number): Promise<string[]> {
+  await renderApp(`#/learn/${id}/${slide}`)
+  await press('p')
+  return readSlide()
+}
+
+async function type(role: 'combobox' | 'searchbox', text: string): Promise<void> {
+  await click(await screen.findByRole(role))
+  await userEvent.paste(text)
+  await settled()
+}
+
+test('a question plays a run as a detour, even one that a later slide has, and Escape returns', async () => {
+  const before = await presentSlide('two-leaders', 1)
+  await chooseFromMenu('Tools', /^Search for an answer/)
+  await type('combobox', 'so what if S1 gets cut off from everyone but still thinks its the leader')
+  await click(screen.getAllByRole('option')[0] as HTMLElement)
+  expect(isPlaying()).toBe(true)
+  await playUntil(() => !isPlaying())
+  expect(readTexts('.slide-heading')).toEqual(['Two leaders have different terms'])
+  await press('{Escape}')
+  expect(readSlide()).toEqual(before)
+})
+
+test('a demonstration does not take the names of the slide’s servers', async () => {
+  await presentSlide('whose-log-is-right', 2)
+  expect(document.querySelector('.slide')?.textContent).toContain('(a)')
+  await chooseFromMenu('Tools', /^Break a rule/)
+  await type('searchbox', 'longest')
+  await clickButton(/^See it fail/)
+  await press('{PageDown}')
+  expect(readTexts('.slide-heading').join()).toMatch(/^S\d makes the mistake$/)
+})
+
+test('a slide without a cluster leads to the search and the demonstrations, but breaks no rule', async () => {
+  await renderApp('#/present/election')
+  await chooseFromMenu('Tools', /^Search for an answer/)
+  expect(await screen.findByRole('combobox')).toBeTruthy()
+  await press('{Escape}')
+  await chooseFromMenu('Tools', /^Break a rule/)
+  const dialog = within(await screen.findByRole('dialog', { name: 'Break a rule' }))
+  expect(dialog.queryAllByRole('radio')).toEqual([])
+  expect(dialog.queryByRole('link', { name: /Build Raft/ })).toBeNull()
+  await click(dialog.getAllByRole('button', { name: /^See it fail/ })[0] as HTMLElement)
+  expect(readTexts('.slide-heading').join()).toMatch(/^The bug/)
+})
