@@ -4,9 +4,9 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
-import { chooseFromMenu, clickButton } from './testing/controls.ts'
+import { clickButton } from './testing/controls.ts'
 import { click, playUntil, press, renderApp, settled } from './testing/render-app.tsx'
-import { readTexts } from './testing/simulator.ts'
+import { chooseFromMenu, readTexts } from './testing/simulator.ts'
 
 const readSlide = () => readTexts('.slide-words, .presentation-position')
 const isPlaying = () => document.querySelector('[data-animating]') !== null
@@ -36,7 +36,7 @@ test('a question plays a run as a detour, even one that a later slide has, and E
 })
 
 test('a demonstration does not take the names of the slide’s servers', async () => {
-  await presentSlide('whose-log-is-right', 2)
+  await presentSlide('figure-7', 1)
   expect(document.querySelector('.slide')?.textContent).toContain('(a)')
   await chooseFromMenu('Tools', /^Break a rule/)
   await type('searchbox', 'longest')

@@ -14,8 +14,6 @@ import {
 } from './vocabulary.ts'
 
 const LATIN_WORD = /\p{sc=Latin}+/gu
-/** Which server a question happens to name says nothing about the step that answers it. */
-const SERVER_NAME = /\bS[1-9]\b/gi
 const LAST_OF_SEVERAL_WORDS = /\S\s+([a-z]+)$/i
 
 /** Whether a query is phrased as a question. */
@@ -46,7 +44,7 @@ function hasOpeningPhrase(query: string, phrases: readonly string[]): boolean {
 
 /** Returns a query's terms in order. "Raft" counts only on its own, because the whole course is about it. */
 export function listQueryTerms(query: string): string[] {
-  const terms = tokenize(query.normalize('NFKC').replace(SERVER_NAME, 'server')).map(({ term }) => term)
+  const terms = tokenize(query.normalize('NFKC')).map(({ term }) => term)
   return terms.every((term) => term === 'raft') ? terms : terms.filter((term) => term !== 'raft')
 }
 

@@ -53,7 +53,9 @@ const findDemonstration = createItemSearch(DEMONSTRATION_ITEMS)
 const LEADING_LESSONS = 2
 
 /** Lists the runs for a question, best first. They have no `run`, which `keepResultsInPresentation` gives them. */
-export function findRunItems(question: string): PaletteItem[] {
+export function findRunItems(asked: string): PaletteItem[] {
+  // Which servers a question happens to name says nothing about the run that answers it.
+  const question = asked.replace(/\bS[1-9]\b/gi, 'server')
   const terms = readQueryTerms(question)
   const lessons = searchCourse(question, { isAboutRaft: true }).map(toStepItem)
   return lessons.toSpliced(LEADING_LESSONS, 0, ...findDemonstration(terms), ...findScenario(terms))
