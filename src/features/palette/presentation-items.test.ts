@@ -61,7 +61,10 @@ test('a slide whose text merely has the words somewhere is not moved to the top'
 })
 
 test.for([
-  ['S3 has been down for ages and missed like fifty entries, how does it catch up', 'long-absent'],
+  [
+    'S3 has been down for ages and missed like fifty entries, how does it catch up when it comes back?',
+    'long-absent',
+  ],
   [
     'How does the lease thing work for reads, and isn’t that kind of cheating?',
     'may-the-leader-answer-alone',
