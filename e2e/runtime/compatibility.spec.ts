@@ -58,6 +58,21 @@ test('when the browser consumes Escape to exit full screen, only the topmost lay
   await expect(page.locator('.presentation')).toBeHidden()
 })
 
+test('the wake lock is requested before full screen, which uses up the gesture in Safari', async ({
+  page,
+}) => {
+  await openPaused(page)
+  const requests = await page.evaluateHandle(() => {
+    const names: string[] = []
+    const refuse = (name: string) => () => Promise.reject(new Error(`Request ${names.push(name)} is refused`))
+    Element.prototype.requestFullscreen = refuse('full screen')
+    WakeLock.prototype.request = refuse('wake lock')
+    return names
+  })
+  await press(page, 'p')
+  await expect.poll(() => requests.jsonValue()).toEqual(['wake lock', 'full screen'])
+})
+
 test('full screen ends if it is granted after the presentation has ended', async ({ page }) => {
   await openPaused(page)
   await page.evaluate(() => {

@@ -115,8 +115,8 @@ function AppRouter() {
       }),
     [],
   )
-  useFullscreenWhilePresenting()
   useWakeLockWhilePresenting()
+  useFullscreenWhilePresenting()
   useGlobalShortcuts()
   const run = useRun()
   const { player } = run
