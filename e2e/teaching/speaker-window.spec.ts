@@ -101,6 +101,47 @@ test('the pointer brings the audience window’s buttons back once the speaker w
   await expect.poll(moveAndReadActivity).toBe('pointer')
 })
 
+test('both windows show the answer about what is selected in either', async ({ page }) => {
+  const lesson = await encodeLessonId(`---
+title: A write
+---
+
+\`\`\`scenario
+servers: 5
+script:
+  - 5 ms: time-out S1
+  - 100 ms: put x 1 to S1
+\`\`\`
+
+## It is stored
+> at: 200 ms
+> focus: [ring, logs]
+`)
+  await presentLesson(page, lesson)
+  const speaker = await openSpeakerWindow(page)
+  const expectAnswer = async (text: RegExp | null) => {
+    for (const window of [page, speaker]) {
+      const answer = expect(window.locator('.why-subject'))
+      await (text === null ? answer.toHaveCount(0) : answer.toContainText(text))
+    }
+  }
+  await serverButton(speaker, 5).click()
+  await press(speaker, 'y')
+  await expectAnswer(/^S5/)
+  await logGrid(speaker)
+    .getByRole('gridcell', { name: /^S1, entry 1/ })
+    .click()
+  await expectAnswer(/committed/)
+  await press(speaker, 'Escape')
+  await expectAnswer(null)
+  await press(speaker, 'Escape')
+  await serverButton(page, 4).click()
+  await press(speaker, 'y')
+  await expectAnswer(/^S4/)
+  await press(page, 'y')
+  await expectAnswer(null)
+})
+
 test('the speaker sees the audience’s slide and can choose an option', async ({ page }) => {
   const lesson = await encodeLessonId(`---
 title: Roles

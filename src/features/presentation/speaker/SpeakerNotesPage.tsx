@@ -12,9 +12,11 @@ import { hasActiveRingToolOrSelection } from '#services/commands/core-commands.t
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useCaption } from '#ui/caption/use-caption.ts'
 import { WaysOn } from '#ui/caption/WaysOn.tsx'
+import { WhyPanel } from '#ui/caption/why/WhyPanel.tsx'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
 import { usePageTitle } from '#ui/components/hooks/browser.ts'
+import { useOfferWhy } from '#ui/components/hooks/pointing.ts'
 import { RunContext } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { useFocusRecovery } from '#ui/components/keyboard/focus.ts'
@@ -29,7 +31,7 @@ import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '
 import { createSlideKeyBindings } from '../control/slide-keys.ts'
 import { useClicker } from '../control/use-clicker.ts'
 import { useTypedStep } from '../control/use-typed-step.ts'
-import { PresentedSlide } from '../slides/PresentedSlide.tsx'
+import { PresentedSlide, showsCluster } from '../slides/PresentedSlide.tsx'
 import type { PresentationStatus, PresenterCommand, SpeakerWindowChannel } from './channel.ts'
 import { mirrorPresentation } from './mirror.ts'
 import { NextSlide } from './NextSlide.tsx'
@@ -81,7 +83,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
         <main className="speaker-main">
           <WithServerNames>
             <div className="speaker-slide">
-              <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} eventText={<RestText />} />
+              <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} eventText={<RestText />} why={<Why />} />
             </div>
             <SpeakerActions isPlaying={status.playback === 'playing'} send={channel.send} />
           </WithServerNames>
@@ -127,7 +129,14 @@ function RestText() {
   )
 }
 
-const LOCAL_COMMAND_PREFIXES = ['tool.', 'cluster.', 'presentation.goToStep']
+/** The answer to "Why?", which `mirrorPresentation` keeps the same in both windows. */
+function Why() {
+  const hasCluster = useLessonState(showsCluster)
+  useOfferWhy(hasCluster)
+  return hasCluster && <WhyPanel />
+}
+
+const LOCAL_COMMAND_PREFIXES = ['tool.', 'cluster.', 'time.why', 'presentation.goToStep']
 const LOCAL_DIALOGS = [
   'dialog.settings',
   'dialog.rules',
@@ -137,8 +146,8 @@ const LOCAL_DIALOGS = [
 ]
 
 /**
- * Whether a command runs in the speaker window instead of the audience window. These commands need further input from
- * the speaker. If one edits the scenario, `mirrorPresentation` forwards that edit.
+ * Whether a command runs in the speaker window instead of the audience window. These commands need the speaker's
+ * selection or further input. `mirrorPresentation` forwards what they change.
  */
 const runsInSpeakerWindow = (id: UiCommandId): boolean =>
   LOCAL_DIALOGS.includes(id) || LOCAL_COMMAND_PREFIXES.some((prefix) => id.startsWith(prefix))

@@ -9,6 +9,7 @@ import type { Episode } from '#analysis/episodes/episode.ts'
 import type { Lesson } from '#content/lessons/lesson.ts'
 import type { Bookmark } from '#core/scenario/bookmark.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
+import type { WhySubject } from '#core/scenario/why-subject.ts'
 import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { PlayingPlan } from '#services/actions/plan-state.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
@@ -17,6 +18,9 @@ import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { PersistentDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
 import type { Point } from '#ui/pictures/common/geometry.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
+
+/** What the answer to "Why?" is about, or `null` while it is closed. Without a `subject`, it is about the caption. */
+export type OpenWhy = { readonly subject: WhySubject | null } | null
 
 /** The presentation's current state, sent from the audience window to the speaker window. */
 export interface PresentationStatus {
@@ -27,6 +31,7 @@ export interface PresentationStatus {
   readonly playback: PlaybackStatus
   /** The tab of the debugger pane, or `null` if that is closed. While it is open, arrow keys move by single events. */
   readonly debuggerTab: PersistentDebuggerTab | null
+  readonly why: OpenWhy
   /** The lesson and how far the class is with it, or `null` if that is unchanged since the previous message. */
   readonly lessonState: LessonState | null
 
@@ -62,6 +67,8 @@ export type PresenterCommand =
   /** Plays the plan that the latest edit has added. */
   | { readonly kind: 'plan'; readonly plan: PlayingPlan }
   | { readonly kind: 'freeze'; readonly isFrozen: boolean }
+  /** Opens, changes or closes the answer to "Why?". With no subject, the audience window's own selection is used. */
+  | { readonly kind: 'why'; readonly why: OpenWhy }
   /** A piece of the pointer's trail, from `toPictureFractions`. */
   | { readonly kind: 'point'; readonly piece: readonly Point[] }
   | { readonly kind: 'goToStep'; readonly stepNumber: number }

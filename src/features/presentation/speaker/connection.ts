@@ -13,6 +13,7 @@ import { followPlan } from '#services/actions/follow-plan.ts'
 import { freezeTime } from '#services/actions/freeze-time.ts'
 import { getPlaybackStatus, resumePlayback, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
+import { askWhyAbout, closeWhy, getWhyStore, openWhy, releaseWhySubject } from '#services/actions/why.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
 import {
   getCurrentStep,
@@ -33,7 +34,7 @@ import {
   uiStore,
 } from '#services/ui-state/ui-store.ts'
 import { executeUiCommand, listUiCommandStates } from '#ui/components/extensions/command-table.ts'
-import { getDebuggerStore } from '#ui/components/hooks/debugger-state.ts'
+import { getDebuggerStore, whyCannotShowDebugger } from '#ui/components/hooks/debugger-state.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { drawTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
 import {
@@ -45,7 +46,13 @@ import {
   useOfferPresentedLesson,
 } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
-import { openSpeakerWindowChannel, type PresentationStatus, type PresenterCommand } from './channel.ts'
+import { showsCluster } from '../slides/PresentedSlide.tsx'
+import {
+  type OpenWhy,
+  openSpeakerWindowChannel,
+  type PresentationStatus,
+  type PresenterCommand,
+} from './channel.ts'
 import { fromPictureFractions } from './picture-fractions.ts'
 
 /**
@@ -178,6 +185,8 @@ function executeCommand(
       return followPlan(run, command.plan, { isQuiet: true })
     case 'closeDialog':
       return closeDialog()
+    case 'why':
+      return showWhy(run, command.why)
     case 'point':
       return isScreenBlank() ? undefined : drawTrail(fromPictureFractions(command.piece))
     case 'goToStep':
@@ -207,15 +216,25 @@ function executeCommand(
   }
 }
 
+function showWhy(run: Run, why: OpenWhy): void {
+  if (why === null) return closeWhy(run)
+  if (!showsCluster(getLessonStore(run).getState()) || whyCannotShowDebugger(run) !== null) return
+  if (why.subject !== null) return askWhyAbout(run, why.subject)
+  releaseWhySubject(run)
+  openWhy(run)
+}
+
 /** The part of the status that is small enough to send every time. */
 type Status = Omit<PresentationStatus, 'scenario' | 'lessonState'>
 
 function getStatus(run: Run, position: Status['position']): Status {
   const state = getLessonStore(run).getState()
+  const { isOpen, subject } = getWhyStore(run).getState()
   return {
     position,
     playback: getPlaybackStatus(run),
     debuggerTab: getDebuggerStore(run).getState().tab,
+    why: isOpen ? { subject } : null,
     nextLabel: getPresentationNextLabel(run),
     upcoming: getUpcomingSlide(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,

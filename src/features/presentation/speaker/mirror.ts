@@ -8,10 +8,12 @@ import type { Run } from '#engine/client/run/run.ts'
 import { getPlanStore } from '#services/actions/plan-state.ts'
 import { type PlaybackStatus, pausePlayback, setPausedStatusSource } from '#services/actions/playback.ts'
 import { hasUnfinishedActions } from '#services/actions/waiting-actions.ts'
+import { closeWhy, getWhyStore, isWhyOpen } from '#services/actions/why.ts'
 import { getLessonStore, type LessonState } from '#services/lesson-player/lesson-state.ts'
 import { resetRingTool, setSelection } from '#services/selection/selection.ts'
 import { getDebuggerStore } from '#ui/components/hooks/debugger-state.ts'
 import {
+  type OpenWhy,
   openSpeakerWindowChannel,
   type PresentationStatus,
   type PresenterCommand,
@@ -33,6 +35,7 @@ export function mirrorPresentation(
   const store = getLessonStore(run)
   let audienceState = store.getState()
   let isSuspended = false
+  let isApplyingStatus = false
   let latestStatus: PresentationStatus | undefined
   // This copy stays paused, so have it report the audience window's playback status as its own. Until the first
   // message arrives, assume that playback is waiting at a slide.
@@ -57,9 +60,12 @@ export function mirrorPresentation(
     const hasReachedSlide = playback === 'playing' && status.playback === 'pausedBySlide'
     if (hasReachedSlide && hasUnfinishedActions(run)) channel.send({ kind: 'play' })
     playback = status.playback
+    isApplyingStatus = true
     showPosition(run, status)
     getDebuggerStore(run).setState({ tab: status.debuggerTab })
     showLesson()
+    showWhy(run, status.why)
+    isApplyingStatus = false
     onStatus(status)
   })
   const stopForwardingEdits = run.state.subscribe(({ operations, isFrozen }, before) => {
@@ -96,6 +102,10 @@ export function mirrorPresentation(
     if (hasAnswerChanged && !cameFromAudienceWindow)
       channel.send({ kind: 'answer', chosenAnswers, isAnswerRevealed })
   })
+  const stopForwardingWhy = getWhyStore(run).subscribe(({ isOpen, subject }, before) => {
+    const hasChanged = isOpen !== before.isOpen || (isOpen && subject !== before.subject)
+    if (hasChanged && !isApplyingStatus) channel.send({ kind: 'why', why: isOpen ? { subject } : null })
+  })
   // A window that closes in the middle of a choice must not leave the projector standing still.
   const unfreeze = () => channel.send({ kind: 'freeze', isFrozen: false })
   addEventListener('pagehide', unfreeze)
@@ -107,6 +117,7 @@ export function mirrorPresentation(
       stopForwardingPlay()
       stopForwardingPlans()
       stopForwardingAnswers()
+      stopForwardingWhy()
       removeEventListener('pagehide', unfreeze)
       unfreeze()
       channel.close()
@@ -125,6 +136,14 @@ const toLocalLessonState = (state: LessonState, { isSuspended }: { isSuspended: 
   ...state,
   opened: isSuspended ? state.opened : null,
 })
+
+/** Shows the same answer to "Why?" as the audience window. */
+function showWhy(run: Run, why: OpenWhy): void {
+  const store = getWhyStore(run)
+  if (why === null) return isWhyOpen(run) ? closeWhy(run) : undefined
+  if (!isWhyOpen(run) || !dequal(why.subject, store.getState().subject))
+    store.setState({ isOpen: true, ...why })
+}
 
 /** Brings `run` to the audience window's scenario and position. */
 function showPosition(run: Run, { scenario: newScenario, position }: PresentationStatus): void {

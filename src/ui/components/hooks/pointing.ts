@@ -1,5 +1,5 @@
 // The user can point at a picture and ask wherever its view has a place for the answer to "Why?". That leaves out the
-// lesson editor, the speaker window, thumbnails, and homework while it withholds its tools.
+// lesson editor, thumbnails, and homework while it withholds its tools.
 
 import { dequal } from 'dequal'
 import { use, useLayoutEffect, useMemo } from 'react'
