@@ -16,6 +16,7 @@ import {
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { runClockUntilVisible } from '../support/lessons.ts'
 import {
+  choosePresentationTool,
   encodeLessonId,
   presentLesson,
   readSlide,
@@ -104,6 +105,42 @@ test('a typed number jumps to its step wherever the focus is, and a reload stays
   const before = await readSlide(page)
   await reloadApp(page)
   expect(await readSlide(page)).toEqual(before)
+})
+
+test('keys go on with the talk after a click on its controls, which then hide', async ({ page }) => {
+  const tools = page.getByRole('button', { name: 'Tools', exact: true })
+  const controls = page.locator('.presentation-controls')
+  const expectSlide = async (number: number) => {
+    await expect(slideCounter(page)).toHaveText(new RegExp(` ${number} / `))
+    await expect(controls).toHaveCSS('opacity', '0')
+  }
+  // The title slide has no cluster, and so has keys of its own.
+  await openApp(page, `#/present/${LESSON}`)
+  await click(tools)
+  await expect(page.getByRole('menu')).toBeFocused()
+  await press(page, 'Escape', 'Space')
+  await expectSlide(1)
+
+  await choosePresentationTool(page, 'Show a QR code')
+  await press(page, 'Escape')
+  await expect(tools).toBeFocused()
+  await press(page, 'Space')
+  await expectSlide(2)
+
+  await click(actionBar(page).getByRole('button', { name: 'Send a command' }))
+  await press(page, '1', 'Enter')
+  await expectSlide(1)
+
+  // After Tab, the focus is the keyboard's again.
+  await click(slideCounter(page))
+  await press(page, 'Escape')
+  await expect(slideCounter(page)).toBeFocused()
+  await press(page, 'Tab', 'Tab', 'Space')
+  await expect(page.getByRole('menu')).toBeVisible()
+  await press(page, 'Escape')
+  await expect(controls).toHaveCSS('opacity', '1')
+  await press(page, 'Space')
+  await expect(page.getByRole('menu')).toBeVisible()
 })
 
 test('two clicks drop a message or compare runs without it, and one key returns to the lesson', async ({

@@ -4,7 +4,8 @@ import { getLessonStore, isLessonSuspended } from '#services/lesson-player/lesso
 import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.ts'
 import { openDialog } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
-import { useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
+import { wasFocusedByPointer } from '#ui/components/keyboard/focus.ts'
+import { isButtonActivationKey, useKeyboardCommands } from '#ui/components/keyboard/use-keyboard-commands.ts'
 import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/controls/playback/step-commands.ts'
 import { DEBUGGER_BINDINGS } from '#ui/debugger/DebuggerPane.tsx'
 import { experimentControlOwnsKey } from '#ui/lesson/layout/ExperimentStep.tsx'
@@ -24,7 +25,9 @@ const SCOPE_WITHOUT_CLUSTER = {
   // The only app-wide commands that stay on.
   only: ['presentation.toggle', 'dialog.qrCode', 'dialog.palette', 'dialog.rules', 'page.cancel'],
   // A key that an experiment's focused control needs goes to that control, instead of running a command.
-  focusOwnsKey: experimentControlOwnsKey,
+  // As on other slides, Space does not press a button again that was clicked.
+  focusOwnsKey: (event: KeyboardEvent) =>
+    isButtonActivationKey(event) ? !wasFocusedByPointer() : experimentControlOwnsKey(event),
 } as const
 
 /** Binds the keyboard commands of present mode. Returns the digits typed so far to jump to a step. */

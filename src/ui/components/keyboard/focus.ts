@@ -25,16 +25,34 @@ const FALLBACK_SELECTOR = '.ring-pane'
 const focusHistory: FocusRecord[] = []
 /** The element that last received the focus, or `null` if there is no focus to recover, as after a background click. */
 let lastFocused: Element | null = null
-let isPointerFocus = false
+/**
+ * The elements that a pointer has focused since the last Tab. If Escape closes a menu or dialog and the focus returns
+ * to one of them, the browser takes it for the keyboard's focus, although the user has not steered it there.
+ */
+let clicked = new WeakSet<Element>()
+
+/** Marks the root element, so that styles can tell too. `:focus-visible` matches a clicked button after any key. */
+const POINTER_FOCUS_ATTRIBUTE = 'data-pointer-focus'
 
 /** Whether the focused element got the focus from a click or tap rather than the keyboard. */
-export const wasFocusedByPointer = (): boolean => isPointerFocus
+export const wasFocusedByPointer = (): boolean =>
+  document.documentElement.hasAttribute(POINTER_FOCUS_ATTRIBUTE)
+
+function setFocusedByPointer(element: Element, isByPointer: boolean): void {
+  document.documentElement.toggleAttribute(POINTER_FOCUS_ATTRIBUTE, isByPointer)
+  // A menu's items get the focus from mere hovering, and then again from the arrow keys.
+  if (isByPointer && !element.closest('[role=menu]')) clicked.add(element)
+}
+
+function forgetClicksOnTab({ key }: KeyboardEvent): void {
+  if (key === 'Tab') clicked = new WeakSet()
+}
 
 /** Forgets which elements have had the focus, as loading the page does. For tests that open the app repeatedly. */
 export function resetFocusHistory(): void {
   focusHistory.length = 0
   lastFocused = null
-  isPointerFocus = false
+  setFocusedByPointer(document.body, false)
 }
 
 /**
@@ -43,6 +61,7 @@ export function resetFocusHistory(): void {
  */
 export function useFocusRecovery(): void {
   useEffect(() => {
+    addEventListener('keydown', forgetClicksOnTab, true)
     document.addEventListener('focusin', onFocus)
     document.addEventListener('focusout', requestRedraw)
     // No event reliably reports that the focused element was removed, hidden or disabled, so `recoverFocus` checks in
@@ -55,6 +74,7 @@ export function useFocusRecovery(): void {
     })
     const unsubscribe = onAnimationFrame(recoverFocus)
     return () => {
+      removeEventListener('keydown', forgetClicksOnTab, true)
       document.removeEventListener('focusin', onFocus)
       document.removeEventListener('focusout', requestRedraw)
       observer.disconnect()
@@ -74,7 +94,7 @@ function onDomChange(): void {
 function onFocus({ target }: FocusEvent): void {
   if (!(target instanceof Element)) return
   lastFocused = target
-  isPointerFocus = !target.matches(':focus-visible')
+  setFocusedByPointer(target, clicked.has(target) || !target.matches(':focus-visible'))
   if (!target.matches(FALLBACK_SELECTOR))
     focusHistory.push({
       element: target,
@@ -88,16 +108,18 @@ function onFocus({ target }: FocusEvent): void {
 /** Moves the focus off the body, if it fell there because the focused element became unavailable. */
 function recoverFocus(): void {
   if (lastFocused === null || document.activeElement !== document.body) return
-  const wasPointerFocus = isPointerFocus
+  const wasPointerFocus = wasFocusedByPointer()
   // If the element is still available, the user left it on purpose, and the focus stays on the body.
   const isLost = !isAvailable(lastFocused)
   const target = isLost ? findFocusTarget() : null
   // Without a target, try again in a later animation frame. The view that replaces the element may still be loading.
   if (isLost && target === null) return
   lastFocused = null
-  target?.focus({ preventScroll: true })
+  if (target === null) return
   // Restoring the focus must not change whether it counts as pointer focus.
-  isPointerFocus = wasPointerFocus
+  const isByPointer = wasPointerFocus || clicked.has(target)
+  target.focus({ preventScroll: true })
+  setFocusedByPointer(target, isByPointer)
 }
 
 /**

@@ -21,7 +21,7 @@ export function usePresentationZoom(): void {
 
 const IDLE_TIMEOUT_MS = 3000
 
-type PresenterActivity = 'pointer' | 'clicker' | 'idle'
+type PresenterActivity = 'pointer' | 'clicker' | 'keyboard' | 'idle'
 
 /**
  * Whether the presenter's last input came from the clicker. It is kept outside React, so that the controls stay
@@ -34,8 +34,7 @@ const CLICKER_KEYS = ['PageDown', 'PageUp', 'ArrowRight', 'ArrowLeft', 'ArrowDow
 
 /**
  * Returns what the presenter last did, as the `data-activity` attribute of `.presentation`. That decides whether the
- * `.presenter-only` elements are visible. The presenter is idle three seconds after last using the pointer, and at
- * once after pressing a key that is not the clicker's.
+ * `.presenter-only` elements are visible. The presenter is idle three seconds after last using the pointer.
  */
 export function usePresenterActivity(): PresenterActivity {
   const [activity, setActivity] = useState<PresenterActivity>(isUsingClicker ? 'clicker' : 'pointer')
@@ -50,9 +49,10 @@ export function usePresenterActivity(): PresenterActivity {
     const onKeyDown = ({ key, target }: KeyboardEvent) => {
       // In a slider or a field, the arrow keys edit the value. Counting them as the clicker would hide that control.
       const isEditing = target instanceof Element && target.matches('input, [role=slider]')
+      if (isEditing && key.startsWith('Arrow')) return onPointer()
       clearTimeout(timer)
-      isUsingClicker = CLICKER_KEYS.includes(key) && !(isEditing && key.startsWith('Arrow'))
-      setActivity(isUsingClicker ? 'clicker' : 'idle')
+      isUsingClicker = CLICKER_KEYS.includes(key)
+      setActivity(isUsingClicker ? 'clicker' : 'keyboard')
     }
     const listeners = new AbortController()
     const options = { capture: true, signal: listeners.signal }
