@@ -41,6 +41,7 @@ test.describe('no axe violations in either theme', () => {
     await expectNoAxeViolations(page, 'members', '.ring-pane, .action-bar')
     await page.getByRole('button', { name: 'Close the tool' }).click()
     await page.getByRole('button', { name: 'More for S3' }).click()
+    await page.getByRole('menuitem', { name: 'Disk and clock' }).click()
     await page.getByRole('menuitem', { name: 'Disk latency' }).click()
     await expect(page.getByRole('menuitemradio', { name: '20 ms' })).toBeVisible()
     for (const menu of await page.getByRole('menu').all()) await expect(menu).toBeVisible()

@@ -77,12 +77,7 @@ test('a breakpoint pauses the learner’s cluster, which can be rewound and cras
   await button(page, 'Previous event').click()
   await serverButton(page, 3, 'candidate').click()
   await button(page, 'More for S3').click()
-  await expect(page.getByRole('menuitem')).toHaveText([
-    'Command',
-    'Pause',
-    /^Crash and drop/,
-    'Cut or restore links',
-  ])
+  await expect(page.getByRole('menuitem')).toHaveText(['Pause', /^Crash and drop/, 'Cut or restore links'])
   await press(page, 'Escape')
   await button(page, 'Crash S3').click()
   await button(page, 'Play').click()

@@ -31,7 +31,6 @@ beforeEach(async () => {
   vi.spyOn(await import('#services/persistence/random.ts'), 'randomSeed').mockReturnValue(NEW_SEED)
 })
 
-const page = () => document.body
 const dialog = (name: string) => screen.getByRole('dialog', { name })
 const field = (name: string | RegExp) => screen.getByRole<HTMLInputElement>('textbox', { name })
 const radio = (name: string, group: string) =>
@@ -415,7 +414,8 @@ describe('membership', () => {
     const run = await renderScenario(afterOneWrite(), 300)
     await press('2')
     await clickButton('More for S2')
-    await expectText(page, sourceText('actionNeedsLeader', { server: 'S2' }))
+    await screen.findByRole('menuitem', { name: 'Pause' })
+    expect(screen.queryByRole('menuitem', { name: /^Transfer leadership/ })).toBeNull()
     await press('{Escape}')
     await click(server(1))
     await chooseFromMenu('More for S1', /^Transfer leadership to/, 'S2')

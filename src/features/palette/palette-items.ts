@@ -193,14 +193,14 @@ function listServerItems(simulation: Run): PaletteItem[] {
   if (frame === null) return []
   return frame.servers.flatMap((server) =>
     listServerActions(simulation, frame, server).flatMap(
-      ({ label, disabledReason, onSelect }): PaletteItem[] => {
-        if (disabledReason !== null) return []
+      ({ kind, label, disabledReason, onSelect }): PaletteItem[] => {
+        if (disabledReason !== null || kind === 'links') return []
         const action = formatTargetedAction(formatNodeName(server.id), label)
         if (typeof onSelect === 'function') return [{ category: 'Server', label: action, run: onSelect }]
         // The action has a submenu. List each of its choices under the action's label, such as the servers to transfer
-        // leadership to. Leave out the choices that are on/off settings, whose `checked` is true or false.
+        // leadership to. Leave out the value that a setting already has.
         return onSelect
-          .filter(({ checked }) => checked === null)
+          .filter(({ checked }) => checked !== true)
           .map((choice) => ({
             category: 'Server',
             label: `${action} ${choice.label}`,

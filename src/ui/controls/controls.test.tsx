@@ -387,8 +387,14 @@ describe('the action bar', () => {
   test.for([
     [['Send heartbeats now'], { kind: 'Heartbeat', server: 1 }],
     [['Cut or restore links', 'S2 → S1'], { kind: 'Cut', from: 2, to: 1 }],
-    [['Stall the disk for', '2 s'], { kind: 'StallDisk', server: 1, duration: millis(2000) }],
-    [['Restart without its vote'], { kind: 'RestartWithout', server: 1, loses: 'vote' }],
+    [
+      ['Disk and clock', 'Stall the disk for', '2 s'],
+      { kind: 'StallDisk', server: 1, duration: millis(2000) },
+    ],
+    [
+      ['Outside Raft’s assumptions', 'Restart without its vote'],
+      { kind: 'RestartWithout', server: 1, loses: 'vote' },
+    ],
   ] as const)('applies %j from the menu of the selected server', async ([labels, intervention]) => {
     const run = await renderBars(50, ELECTION)
     await press('1')

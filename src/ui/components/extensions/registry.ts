@@ -84,6 +84,8 @@ export interface ServerAction {
   readonly hotkey?: string | undefined
   /** Why the action is disabled, or `null` if it is enabled. */
   readonly disabledReason: string | null
+  /** The fault that this action has put in effect and can undo, such as "disk stalled". */
+  readonly activeFault?: string
   /** The handler, or the items of a submenu. */
   readonly onSelect: (() => void) | readonly ServerActionChoice[]
 }

@@ -10,7 +10,7 @@ interface Props extends Pick<MenuPopupProps, 'actsOnCluster'> {
   readonly items: MenuItems | null
   /** The side of the button that the menu prefers. Defaults to `bottom`. */
   readonly side?: 'top' | 'bottom'
-  /** Called each time the menu opens, to refresh items that come from storage. */
+  /** Called each time the menu opens, to refresh items that depend on storage or on the layout. */
   readonly onOpen?: () => void
 }
 

@@ -120,10 +120,10 @@ function RadioGroup({ item: { options } }: { readonly item: RadioGroupItem }) {
   )
 }
 
-function Group({ item: { label, isWarning, items } }: { readonly item: GroupItem }) {
+function Group({ item: { label, items } }: { readonly item: GroupItem }) {
   return (
     <Menu.Group>
-      <Menu.GroupLabel className={isWarning ? 'menu-label' : 'menu-heading'}>{label}</Menu.GroupLabel>
+      <Menu.GroupLabel className="menu-heading">{label}</Menu.GroupLabel>
       <MenuItemList items={items} />
     </Menu.Group>
   )

@@ -80,8 +80,6 @@ export interface RadioGroupItem {
 export interface GroupItem {
   readonly kind: 'group'
   readonly label: string
-  /** Shows the heading in the warning color. */
-  readonly isWarning?: boolean
   readonly items: MenuItems
 }
 

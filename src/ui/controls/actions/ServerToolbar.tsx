@@ -1,4 +1,5 @@
 import { ChevronDown } from 'lucide-react'
+import { useRef, useState } from 'react'
 import { formatNodeName, type ServerId } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { isServerIsolated } from '#services/actions/cluster.ts'
@@ -8,7 +9,7 @@ import { DropdownMenu } from '../../components/menu/DropdownMenu.tsx'
 import { ActionButton } from './ActionButton.tsx'
 import { SelectionToolbar } from './SelectionToolbar.tsx'
 import { isToolbarAction, listServerActions } from './server-actions.ts'
-import { toMenuItems } from './server-menu.ts'
+import { toFaultSubmenus, toMenuItems } from './server-menu.ts'
 import './action-bar.css'
 
 /**
@@ -21,8 +22,13 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
   const server = frame?.servers[id - 1]
   const actions = frame === null || server === undefined ? [] : listServerActions(run, frame, server)
   const buttonActions = actions.filter(isToolbarAction)
-  // A narrow bar has no space for Command, so the menu has it too.
-  const menuActions = actions.filter((action) => !isToolbarAction(action) || action.kind === 'command')
+  // A narrow bar has no space for Command, so the menu has it instead.
+  const commandButton = useRef<HTMLButtonElement>(null)
+  const [isNarrow, setIsNarrow] = useState(false)
+  const menuActions = actions.filter(
+    (action) => !isToolbarAction(action) || (isNarrow && action.kind === 'command'),
+  )
+  const items = server === undefined ? [] : [...toMenuItems(menuActions, server), ...toFaultSubmenus(actions)]
   const name = formatNodeName(id)
   const moreButton = (
     <Button variant="quiet" aria-label={t('More for {server}', { server: name })}>
@@ -36,7 +42,7 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
         <Button
           key={kind}
           variant="quiet"
-          className={kind === 'command' ? 'needs-wide-bar' : undefined}
+          {...(kind === 'command' && { className: 'needs-wide-bar', ref: commandButton })}
           aria-label={fullLabel}
           title={hotkey === undefined ? fullLabel : t('{label} ({hotkey})', { label: fullLabel, hotkey })}
           disabledReason={disabledReason}
@@ -46,7 +52,14 @@ export function ServerToolbar({ id, hasDetails }: { id: ServerId; hasDetails: bo
           {label}
         </Button>
       ))}
-      <DropdownMenu key={id} trigger={moreButton} items={toMenuItems(menuActions)} side="top" actsOnCluster />
+      <DropdownMenu
+        key={id}
+        trigger={moreButton}
+        items={items}
+        side="top"
+        actsOnCluster
+        onOpen={() => setIsNarrow(commandButton.current?.offsetWidth === 0)}
+      />
       {/* Healing is what usually follows, and the toolbar has taken its button's place. */}
       <ActionButton
         variant="quiet"

@@ -39,9 +39,6 @@ const TOOLBAR_ACTION_KINDS = ['crash', 'elect', 'time out', 'isolate', 'command'
 /** Whether an action has a button of its own, and is on the first level of the context menu. */
 export const isToolbarAction = ({ kind }: ServerAction): boolean => TOOLBAR_ACTION_KINDS.includes(kind)
 
-/** The server actions that violate Raft's assumption of stable storage. Menus list them separately. */
-export const STORAGE_LOSS_ACTION_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
-
 /** The actions that remain when the servers run the user's own Raft code, which implements only Figure 2. */
 const PROGRAM_ACTION_KINDS = ['crash', 'drop', 'pause', 'time out', 'isolate', 'command', 'links']
 
@@ -262,6 +259,9 @@ function diskLatencyAction(run: Run, frame: Frame, server: ServerViewModel): Ser
   return {
     kind: 'disk',
     label: t('Disk latency'),
+    ...(server.diskLatency !== null && {
+      activeFault: t('disk latency {latency}', { latency: formatDurationMs(server.diskLatency) }),
+    }),
     disabledReason: null,
     onSelect: withCurrentValue(DISK_LATENCY_CHOICES, server.diskLatency).map((latency) => ({
       label:
@@ -282,7 +282,13 @@ function stallAction(run: Run, { id: server, stalledUntil }: ServerViewModel): S
   const stall = (seconds: number) => () =>
     addIntervention(run, { kind: 'StallDisk', server, duration: millis(1000 * seconds) })
   if (stalledUntil !== null)
-    return { kind: 'stall', label: t('End the disk stall'), disabledReason: null, onSelect: stall(0) }
+    return {
+      kind: 'stall',
+      label: t('End the disk stall'),
+      activeFault: t('disk stalled'),
+      disabledReason: null,
+      onSelect: stall(0),
+    }
   const choices = STALL_SECONDS.map((seconds) => ({
     label: `${seconds} s`,
     checked: null,
@@ -298,6 +304,7 @@ function clockRateAction(run: Run, server: ServerViewModel): ServerAction {
   return {
     kind: 'clock',
     label: t('Clock speed'),
+    ...(server.clockRate !== 1000 && { activeFault: t('clock at {rate}%', { rate: server.clockRate / 10 }) }),
     disabledReason: null,
     onSelect: withCurrentValue(CLOCK_RATE_CHOICES, server.clockRate).map((rate) => ({
       label: `${rate / 10}%`,

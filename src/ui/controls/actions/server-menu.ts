@@ -1,30 +1,40 @@
 import { t } from '#core/i18n/translate.ts'
+import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import type { ServerAction, ServerActionChoice } from '../../components/extensions/registry.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
-import { STORAGE_LOSS_ACTION_KINDS } from './server-actions.ts'
+
+const DISK_AND_CLOCK_KINDS: readonly string[] = ['disk', 'stall', 'clock']
+/** Raft assumes that stable storage is never lost. */
+const STORAGE_LOSS_KINDS: readonly string[] = ['forget vote', 'lose tail', 'lose disk']
+const LEADER_KINDS: readonly string[] = ['heartbeat', 'transfer']
 
 /**
- * Turns a server's actions into the items of its More menu or context menu. The actions that erase persistent state
- * come last, under a warning, because Raft assumes that stable storage is never lost.
+ * Turns a server's actions into the items of a menu that is short enough for a projector. It leaves out a leader's
+ * actions on other servers, and the actions that `toFaultSubmenus` offers.
  */
-export function toMenuItems(actions: readonly ServerAction[]): MenuItems {
-  const ordinary = actions.filter((action) => !losesStorage(action)).map(toMenuItem)
-  const storageLosses = actions.filter(losesStorage).map(toMenuItem)
-  if (storageLosses.length === 0) return ordinary
-  return [
-    ...ordinary,
-    { kind: 'separator' },
-    {
-      kind: 'group',
-      key: 'storage losses',
-      label: t('Outside Raft’s assumptions'),
-      isWarning: true,
-      items: storageLosses,
-    },
+export function toMenuItems(actions: readonly ServerAction[], { role }: ServerViewModel): MenuItems {
+  const omittedKinds = [
+    ...DISK_AND_CLOCK_KINDS,
+    ...STORAGE_LOSS_KINDS,
+    ...(role === 'leader' ? [] : LEADER_KINDS),
   ]
+  return actions.filter(({ kind }) => !omittedKinds.includes(kind)).map(toMenuItem)
 }
 
-const losesStorage = ({ kind }: ServerAction) => STORAGE_LOSS_ACTION_KINDS.includes(kind)
+/** Returns the submenus for a server's rarer faults, which end its menu. Each names the faults that are in effect. */
+export function toFaultSubmenus(actions: readonly ServerAction[]): MenuItems {
+  const toSubmenu = (label: string, kinds: readonly string[]): MenuItem | false => {
+    const members = actions.filter(({ kind }) => kinds.includes(kind))
+    const detail = members.flatMap(({ activeFault }) => activeFault ?? []).join(' · ')
+    return (
+      members.length > 0 && { kind: 'submenu', key: label, label, detail, items: members.map(toMenuItem) }
+    )
+  }
+  return [
+    toSubmenu(t('Disk and clock'), DISK_AND_CLOCK_KINDS),
+    toSubmenu(t('Outside Raft’s assumptions'), STORAGE_LOSS_KINDS),
+  ]
+}
 
 /** Returns a plain item if `onSelect` is a handler, or a submenu if it is a list of choices. */
 function toMenuItem({ kind, label, disabledReason, onSelect }: ServerAction): MenuItem {

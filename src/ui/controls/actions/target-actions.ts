@@ -19,7 +19,7 @@ import { listFeatureModules } from '../../components/extensions/registry.ts'
 import type { MenuItem, MenuItems } from '../../components/menu/menu-item.ts'
 import { findFlight } from '../../components/selectors/messages.ts'
 import { isToolbarAction, listServerActions } from './server-actions.ts'
-import { toMenuItems } from './server-menu.ts'
+import { toFaultSubmenus, toMenuItems } from './server-menu.ts'
 
 /** How much later a message arrives each time the user presses Delay. */
 const MESSAGE_DELAY = millis(50)
@@ -35,7 +35,7 @@ export interface Action {
 /** Lists the items of a target's context menu. There is no menu if the list is empty. */
 export type ListMenuItems = (run: Run, frame: Frame, target: PictureTarget) => MenuItems
 
-/** The context menu of a view that allows every action, arranged as in the action bar. */
+/** The context menu of a view that allows every action. It starts with the action bar's buttons. */
 export const listAllMenuItems: ListMenuItems = (run, frame, target) => {
   if (target.kind === 'message') {
     const flight = findFlight(frame, target.message)
@@ -52,12 +52,16 @@ export const listAllMenuItems: ListMenuItems = (run, frame, target) => {
   if (server === undefined) return []
   const actions = listServerActions(run, frame, server)
   return [
-    ...toMenuItems(actions.filter(isToolbarAction)),
+    ...toMenuItems(actions.filter(isToolbarAction), server),
     {
       kind: 'submenu',
       label: t('More'),
-      items: toMenuItems(actions.filter((action) => !isToolbarAction(action))),
+      items: toMenuItems(
+        actions.filter((action) => !isToolbarAction(action)),
+        server,
+      ),
     },
+    ...toFaultSubmenus(actions),
   ]
 }
 
