@@ -101,7 +101,7 @@ test('an action that has to wait for a leader plays the run, and one press drops
 
 test('a command plays a slide on, but stops at the append if the presenter has paused', async () => {
   await present('> at: 200 ms')
-  const findLeaderName = () => screen.getByRole('button', { name: /^S1,/ }).getAttribute('aria-label')
+  const findLeaderName = () => server(1).getAttribute('aria-label')
   const before = findLeaderName()
   await clickButton('Send a command')
   expect(screen.queryByRole('button', { name: 'Pause' })).not.toBeNull()
@@ -180,12 +180,14 @@ test('only the presenter’s timeouts are shown as forced', async () => {
   await playUntil(isForced)
 })
 
-test('a figure stays on its slide and follows a crash', async () => {
-  await present('> at: 200 ms\n> focus: [roles, terms]')
+test('a figure stays on its slide and follows a crash, until entries matter', async () => {
+  await presentText(`${IDLE_SCENARIO}\n\n## Roles\n> at: 50 ms\n> focus: [roles, terms]\n\n${LAST}`, 1)
   const readFigure = () => document.querySelector('[data-close-up] [role=img]')?.getAttribute('aria-label')
   await expect.poll(readFigure).toContain('Leader: S1')
   await clickButton('Crash the leader')
   await playUntil(() => readFigure()?.includes('crashed: S1') === true)
+  await clickButton('Send a command')
+  expect(readFigure()).toBeUndefined()
   await press('{PageDown}')
   expect(readFigure()).toContain('Leader: S1')
 })
@@ -281,15 +283,18 @@ test.for([
   ['the logs alone', '> at: 200 ms\n> focus: [logs]\n> omit: [ring, terms]'],
   ['a close-up', '> at: 200 ms\n> focus: [variables]'],
   ['a figure', '> at: 200 ms\n> focus: [roles]'],
-])('a crash brings the ring to a slide with %s, and a command does not', async ([, step = '']) => {
+  ['a decision', '> at: 100 ms\n> be: S2\n> decide: append\n> omit: [terms]\n\n### Do you accept?'],
+  ['the ring alone', '> at: 200 ms\n> omit: [terms]'],
+])('an action brings the ring and the logs to a slide with %s', async ([, step = '']) => {
   await present(step)
-  const queryRing = () => document.querySelector('.step-picture:not([data-omits~=terms]) .ring-pane')
-  await clickButton('Send a command')
-  expect(queryRing()).toBeNull()
-  await clickButton('Crash the leader')
-  expect(queryRing()).not.toBeNull()
-  await press('{PageDown}')
-  expect(queryRing()).toBeNull()
+  const countPanes = () =>
+    document.querySelectorAll('.step-picture:not([data-omits]) :is(.ring-pane, .logs)').length
+  for (const action of ['Send a command', 'Crash the leader']) {
+    await clickButton(action)
+    expect(countPanes()).toBe(2)
+    await press('{PageDown}')
+    expect(countPanes()).toBe(0)
+  }
 })
 
 describe('a clicker', () => {

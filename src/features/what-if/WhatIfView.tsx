@@ -41,6 +41,7 @@ import { StepButton } from '#ui/controls/playback/StepButton.tsx'
 import { usePresentationZoom, usePresenterActivity } from '#ui/lesson/present-mode/hooks.ts'
 import { PresentationBlackout } from '#ui/lesson/present-mode/PresentationBlackout.tsx'
 import { usePointerTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
+import { useNeedsLogs } from '#ui/lesson/slide/use-needs-logs.ts'
 import { MarkupLine, MarkupText } from '#ui/lesson/text/MarkupText.tsx'
 import { SiteHeader } from '#ui/workspace/SiteHeader.tsx'
 import { ActiveDialog } from '#ui/workspace/Workspace.tsx'
@@ -110,8 +111,9 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   const fitsLogsAndTimeline = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
   const stepShowsLogs = useCurrentStep()?.shows.includes('logs') ?? false
-  // A presented question shows the logs only if its slide does, which leaves more space for the rings.
-  const wantsLogs = question === null || stepShowsLogs
+  const needsLogs = [useNeedsLogs(comparison.original, true), useNeedsLogs(comparison.variant, true)]
+  // A presented question leaves the space to the rings, unless its slide shows the logs or entries matter.
+  const wantsLogs = question === null || stepShowsLogs || needsLogs.includes(true)
   const shows = chooseHistoryViews({ fitsLogsAndTimeline, prefersTimeline, wantsLogs })
   return (
     <div

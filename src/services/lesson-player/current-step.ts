@@ -45,7 +45,8 @@ export function getOmittedDetails(state: LessonState): readonly OmittableDetail[
   return getCurrentStep(position)?.omits ?? NO_DETAILS
 }
 
-const NO_DETAILS: readonly OmittableDetail[] = []
+/** One shared empty list, so that a selector's result stays the same. */
+export const NO_DETAILS: readonly OmittableDetail[] = []
 
 /**
  * Whether a record of the run describes an election timeout that the lesson's author put in the scene's script.

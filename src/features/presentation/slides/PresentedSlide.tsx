@@ -5,11 +5,13 @@ import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isAtEnd } from '#services/lesson-player/current-step.ts'
 import { useEventHeadline } from '#ui/caption/EventCaption.tsx'
-import { useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
+import { useRun } from '#ui/components/hooks/run-context.ts'
+import { OffSlideContext, useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
 import { TextSlide } from '#ui/lesson/layout/TextSlide.tsx'
 import { TitleSlide } from '#ui/lesson/layout/TitleSlide.tsx'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { getRecapText } from '#ui/lesson/slide/slide-text.ts'
+import { useNeedsLogs } from '#ui/lesson/slide/use-needs-logs.ts'
 
 const END_TITLE = t('The end')
 
@@ -33,11 +35,15 @@ interface Props {
 export function PresentedSlide({ eventText, ...slide }: Props) {
   const state = useLessonState((state) => state)
   const isAwayFromStep = !useShowsStep() && !state.isSeeking
+  const needsLogs = useNeedsLogs(useRun(), isAwayFromStep)
   if (state.isAtTitle) return <TitleSlide {...state.lesson} />
   if (isAtEnd(state)) return <EndSlide minFontSize={slide.minFontSize} />
-  if (isAwayFromStep) return <Slide {...slide} replacement={{ title: <EventTitle />, text: eventText }} />
-  const replacement = state.isFinished ? { title: <h2>{END_TITLE}</h2>, text: null } : undefined
-  return <Slide {...slide} replacement={replacement} />
+  const ending = state.isFinished ? { title: <h2>{END_TITLE}</h2>, text: null } : undefined
+  return (
+    <OffSlideContext value={isAwayFromStep ? { needsLogs } : null}>
+      <Slide {...slide} replacement={isAwayFromStep ? { title: <EventTitle />, text: eventText } : ending} />
+    </OffSlideContext>
+  )
 }
 
 function EventTitle() {

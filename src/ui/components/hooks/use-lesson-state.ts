@@ -1,8 +1,9 @@
 import { createContext, use } from 'react'
 import { useStore } from 'zustand'
-import type { LessonStep } from '#content/lessons/lesson.ts'
+import type { LessonStep, OmittableDetail } from '#content/lessons/lesson.ts'
 import type { RuleId } from '#core/raft/model/rules.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getOmittedDetails, NO_DETAILS } from '#services/lesson-player/current-step.ts'
 import {
   getCurrentStep,
   getLessonStore,
@@ -49,6 +50,19 @@ export const useIsAtStep = (): boolean => useLessonPlayback(isAtStep)
 export function useShowsStep(): boolean {
   const tellsTheWay = useLessonState((state) => state.isPlayingToStep && !isPlayingWithCaptions(state))
   return useIsAtStep() || tellsTheWay
+}
+
+/**
+ * Set while captions replace a slide's text, because the presenter has acted on its cluster or played on. A step's
+ * `shows` and `omits` suit only its own text, so the picture then has what any caption may refer to: the ring, every
+ * detail and, once entries matter, the logs. What an open question hides does not depend on this.
+ */
+export const OffSlideContext = createContext<{ readonly needsLogs: boolean } | null>(null)
+
+/** Lists the details, such as terms or timers, that the picture leaves out now. */
+export function useOmittedDetails(): readonly OmittableDetail[] {
+  const omitted = useLessonState(getOmittedDetails)
+  return use(OffSlideContext) === null ? omitted : NO_DETAILS
 }
 
 /**

@@ -1,17 +1,17 @@
 // The picture of a lesson's step has up to two panes: the ring and the logs. A close-up can replace either. When the
 // user is asked to decide for a server, a decision board replaces the logs.
 
-import type { OmittableDetail } from '#content/lessons/lesson.ts'
+import { use } from 'react'
 import { t } from '#core/i18n/translate.ts'
-import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { PanelErrorBoundary } from '../../components/errors/boundaries.tsx'
 import { useRunState } from '../../components/hooks/run-context.ts'
 import {
+  OffSlideContext,
   useCurrentStep,
-  useLessonState,
+  useOmittedDetails,
   useShowsDecisionBoard,
 } from '../../components/hooks/use-lesson-state.ts'
-import { LazyCloseUp, useCloseUp, useHasImprovisedFault } from '../../pictures/close-up/use-close-up.ts'
+import { LazyCloseUp, useCloseUp } from '../../pictures/close-up/use-close-up.ts'
 import { LogsOrDecision } from '../../pictures/decision/LogsOrDecision.tsx'
 import { RingPane } from '../../pictures/ring/RingPane.tsx'
 import { listGoalMenuItems } from '../goal/goal-actions.ts'
@@ -34,20 +34,13 @@ export function usePictureSubject({ isSlide = false } = {}): 'ring' | 'logs' | '
   const canBoardFillSlide = useRunState(
     ({ frame, tool }) => tool === 'select' && frame?.servers.some(({ lastIndex }) => lastIndex > 0) === true,
   )
-  // A fault that a presenter injects, such as a crash, can start an election, which only the ring shows.
-  const hasPresenterFault = useHasImprovisedFault()
-  if (hasPresenterFault && (needsLogsPane || shows.includes('logs'))) return 'both'
+  const offSlide = use(OffSlideContext)
+  if (offSlide) return offSlide.needsLogs || needsLogsPane || shows.includes('logs') ? 'both' : 'ring'
   if (isRingOmitted || (isSlide && showsBoard && canBoardFillSlide)) return 'only-logs'
   if (needsLogsPane) return 'logs'
   if (!shows.includes('logs')) return 'ring'
   return shows.includes('ring') ? 'both' : 'logs'
 }
-
-/**
- * The details that are needed to follow an election. The crown marks the leader. After a presenter injects a fault, no
- * step omits them.
- */
-const ELECTION_DETAILS: readonly OmittableDetail[] = ['crown', 'terms', 'timers']
 
 interface Props {
   /**
@@ -68,11 +61,8 @@ export function StepPicture({ isLesson, minFontSize, hasAudience = false }: Prop
   const panes = usePictureSubject({ isSlide: hasAudience })
   const hasRingPane = panes !== 'only-logs'
   const hasLogsPane = panes !== 'ring'
-  const hasPresenterFault = useHasImprovisedFault()
   // A step can omit details that the lesson has not explained yet. lesson-layout.css hides them.
-  const omitted = useLessonState(getOmittedDetails).filter(
-    (detail) => !(hasPresenterFault && ELECTION_DETAILS.includes(detail)),
-  )
+  const omitted = useOmittedDetails()
 
   function renderRingPane() {
     // A step without a scene shows its text here.

@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import { Check, X } from 'lucide-react'
-import { type CSSProperties, type PointerEvent, type ReactNode, useMemo, useRef } from 'react'
+import { type CSSProperties, type PointerEvent, type ReactNode, use, useMemo, useRef } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import { isTextStep, type LessonStep } from '#content/lessons/lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -11,7 +11,7 @@ import { FeatureSlot } from '../../components/extensions/registry.ts'
 import { useElementSize } from '../../components/hooks/browser.ts'
 import { useRun } from '../../components/hooks/run-context.ts'
 import { useAnnouncedText } from '../../components/hooks/use-announced-text.ts'
-import { useCurrentStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
+import { OffSlideContext, useCurrentStep, useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { useShrinkTextToFit } from '../../components/hooks/use-shrink-text-to-fit.ts'
 import { useCloseUp } from '../../pictures/close-up/use-close-up.ts'
 import { getSlideFontSize } from '../../pictures/ring/layout/ring-layout.ts'
@@ -81,6 +81,7 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why,
       ref={box}
       style={{ '--presentation-font-size': `${fontSize}px` } as CSSProperties}
       data-has-step={step !== undefined || undefined}
+      data-off-slide={use(OffSlideContext) !== null || undefined}
       data-animating={isSimulationPlaying || undefined}
       data-asking={isAsking || undefined}
       data-title-only={(!replacement && step && hasOnlyTitle(step)) || undefined}
@@ -167,7 +168,9 @@ function Picture({ fontSize, onPartClick }: Pick<Props, 'onPartClick'> & { reado
   const step = useCurrentStep()
   // A close-up that replaces the ring also needs the space beside it, where Raft's rules normally go.
   const { ring: closeUpInPlaceOfRing } = useCloseUp()
-  const hasRules = closeUpInPlaceOfRing === undefined
+  // The rules belong to the slide's text. Away from it, the logs need their space.
+  const needsLogs = use(OffSlideContext)?.needsLogs
+  const hasRules = closeUpInPlaceOfRing === undefined && !needsLogs
   if (step?.experiment !== undefined)
     return <FeatureSlot key={step.experiment} name="experimentFigure" source={step.experiment} />
   // The title of a step without a scene is already in the slide's heading.

@@ -1,11 +1,15 @@
 import { useMemo, useRef } from 'react'
 import type { FigureId } from '#core/scenario/step.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
-import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
 import { isAnswerWithheld } from '#services/lesson-player/questions.ts'
 import { reducedMotionQuery, useElementSize } from '../../components/hooks/browser.ts'
 import { useRunState } from '../../components/hooks/run-context.ts'
-import { useCurrentStep, useLessonState, useShowsStep } from '../../components/hooks/use-lesson-state.ts'
+import {
+  useCurrentStep,
+  useLessonState,
+  useOmittedDetails,
+  useShowsStep,
+} from '../../components/hooks/use-lesson-state.ts'
 import { NO_SUBJECT, toSubject } from '../common/subject.ts'
 import { usePlaybackMoment } from '../common/use-moment.ts'
 import type { RingInteraction } from '../ring/drawing/RingDrawing.tsx'
@@ -47,7 +51,7 @@ export function Figure({ ids, minFontSize = MIN_FONT_SIZE_PX }: Props) {
     ...size,
     minFontSize: Math.max(MIN_FONT_SIZE_PX, minFontSize),
     subject: selected === null ? highlighted : { ...highlighted, servers: [selected] },
-    omitted: useLessonState(getOmittedDetails),
+    omitted: useOmittedDetails(),
     // Saying which side of a partition has the majority could give away the answer to the lesson's question.
     hidesMajority: useLessonState(isAnswerWithheld),
   }

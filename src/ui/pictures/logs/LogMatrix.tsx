@@ -16,8 +16,8 @@ import { logIndex } from '#core/base/ids.ts'
 import { t } from '#core/i18n/translate.ts'
 import { findSelectedServer } from '#engine/client/run/state.ts'
 import type { LogWindow } from '#engine/protocol/protocol.ts'
-import { getOmittedDetails } from '#services/lesson-player/current-step.ts'
-import { hasUnrevealedAnswer } from '#services/lesson-player/questions.ts'
+import { getCurrentStep, type LessonState } from '#services/lesson-player/lesson-state.ts'
+import { hasUnrevealedAnswer, isAnswerWithheld } from '#services/lesson-player/questions.ts'
 import { Button } from '../../components/Button.tsx'
 import { useElementSize, useMediaQuery } from '../../components/hooks/browser.ts'
 import { useIsDebuggerOpen } from '../../components/hooks/debugger-context.ts'
@@ -27,8 +27,9 @@ import {
   useAskingLesson,
   useCurrentStep,
   useIsLessonSuspended,
-  useLessonState,
+  useOmittedDetails,
 } from '../../components/hooks/use-lesson-state.ts'
+import { getStepSubject } from '../common/subject.ts'
 import { usePlaybackMoment } from '../common/use-moment.ts'
 import { useIsAtRest, useSubject } from '../common/use-subject.ts'
 import { LogsDrawing } from './LogsDrawing.tsx'
@@ -73,6 +74,7 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
   const [scrollOffset] = scrollState
   const { subject: asked } = usePointing()
   const label = comparison?.label ?? t('Logs')
+  const omitted = useOmittedDetails()
   const options: LogsSceneOptions = {
     ...size,
     ...getRunLogsOptions(run),
@@ -85,7 +87,9 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
     isAtRest: useIsAtRest(),
     isPaused: useRunState(({ playing }) => !playing),
     hasOpenQuestion: useAskingLesson(hasUnrevealedAnswer),
-    omitted: useLessonState(getOmittedDetails),
+    hidesCounts: useAskingLesson(asksAboutSubject),
+    // The second of two compared runs has no lesson, and both must look alike.
+    omitted: comparison ? undefined : omitted,
     hasIndexMarkers: useIsDebuggerOpen() || hasIndexMarkers,
     reducedMotion: useMediaQuery('(prefers-reduced-motion: reduce)'),
     scrollOffset,
@@ -101,6 +105,12 @@ export function LogMatrix({ minFontSize, comparison, hasIndexMarkers = false }: 
       <LiveLogs options={options} label={label} scrollState={scrollState} />
     </section>
   )
+}
+
+/** Whether a question about something that its step highlights is open, wherever playback is. */
+function asksAboutSubject(state: LessonState): boolean {
+  const step = getCurrentStep(state)
+  return step !== undefined && isAnswerWithheld(state) && getStepSubject(step).isChosenByLesson
 }
 
 /**

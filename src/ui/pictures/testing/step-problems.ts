@@ -64,6 +64,7 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
     moment.frame.servers.some(({ lastIndex }) => lastIndex > 0)
   const hasRing = !step.omits?.includes('ring')
   const problems = hasRing && !isBoardAlone ? [...findMissingOnRing(picture, ring), ...findFaded(ring)] : []
+  if (isAlone) problems.push(...findMissingLogs(picture, ring))
   if (hasCloseUp) return problems
   const logs = buildLogsScene(moment, {
     ...options,
@@ -74,6 +75,13 @@ function findProblems(picture: RestingPicture, panes: (typeof SCREENS)[string]):
   })
   return [...problems, ...findProblemsAtRest(logs, subject), ...findEmptyBands(logs)]
 }
+
+/** Without a pane for the logs, only the ring can show the entries. */
+const findMissingLogs = ({ moment }: RestingPicture, ring: RingScene): string[] =>
+  moment.frame.servers
+    .filter(({ lastIndex }) => lastIndex > 0)
+    .filter(({ id }) => !ring.servers[id - 1]?.status?.label.rows.flat().some(({ kind }) => kind === 'log'))
+    .map(({ id }) => `S${id} has no log beside it`)
 
 function* findMissingOnRing(
   { step, subject, moment, isAnswered }: RestingPicture,

@@ -45,8 +45,9 @@ export function listCopyCounts(layout: LogsLayout): CopyCount[] {
   return listCountingLeaders(layout).flatMap((leader) => {
     // A lesson may be asking what an entry still needs, and the usual count would give the answer away.
     // In a comparison, the lesson chooses no subject for the second run.
-    const { hasOpenQuestion, comparison } = layout.options
-    const isWithheld = hasOpenQuestion && (layout.timing.subject.isChosenByLesson || comparison !== undefined)
+    const { hasOpenQuestion, hidesCounts, comparison } = layout.options
+    const isWithheld =
+      hasOpenQuestion && (hidesCounts || layout.timing.subject.isChosenByLesson || comparison !== undefined)
     const subjectCount = countSubjectCopies(layout, leader)
     const count =
       subjectCount ??

@@ -39,8 +39,10 @@ export interface LogsSceneOptions {
   readonly reducedMotion?: boolean
   /** Whether a lesson is waiting for the answer to a question. Notes that could give it away are then left out. */
   readonly hasOpenQuestion?: boolean
+  /** Whether the open question withholds the counts of copies even while the lesson does not choose the subject. */
+  readonly hidesCounts?: boolean
   /** The details to leave out, for instance because a lesson has not explained them yet. */
-  readonly omitted?: readonly OmittableDetail[]
+  readonly omitted?: readonly OmittableDetail[] | undefined
   /** The length of the longest log at the start of the scenario. The columns narrow if that makes it fit. */
   readonly initialLength?: number
   /** How long the logs will get, if that is known, as in a lesson. The picture is sized for that length. */

@@ -71,6 +71,7 @@ export const PlacedLabelGlyph = memo(function PlacedLabelGlyph({ placed, layout 
 function Part({ placed, label, fontSize, minFontSize }: Props & { placed: MeasuredLabel['parts'][number] }) {
   const { part, width, height } = placed
   const cell = { look: 'stored', label: '', width, height } as const
+  const baseline = height / 2 + BASELINE_OFFSET_EM * fontSize
   switch (part.kind) {
     case 'text':
       return (
@@ -78,7 +79,7 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
           className={part.isStrong ? 'ring-text strong' : 'ring-text'}
           style={part.color === undefined ? undefined : { color: getLabelColor(part) }}
           x={width / 2}
-          y={height / 2 + BASELINE_OFFSET_EM * fontSize}
+          y={baseline}
           fontSize={fontSize}
         >
           {part.text}
@@ -102,18 +103,29 @@ function Part({ placed, label, fontSize, minFontSize }: Props & { placed: Measur
           <TallyGlyph tally={part.tally} pitch={part.pitchEm * fontSize} />
         </g>
       )
-    case 'log':
-      return part.terms.map((term, i) => (
-        <g key={i} transform={`translate(${i * LOG_CELL_EM * fontSize} 0)`}>
-          <EntryGlyph
-            {...cell}
-            look={i < part.committed ? 'committed' : 'stored'}
-            term={term}
-            width={LOG_CELL_EM * fontSize - 1}
-            minFontSize={minFontSize}
-          />
+    case 'log': {
+      const pitch = LOG_CELL_EM * fontSize
+      return (
+        <g className="ring-log">
+          {part.hasEarlier && (
+            <text className="ring-text" x={pitch / 2} y={baseline} fontSize={fontSize}>
+              …
+            </text>
+          )}
+          {part.terms.map((term, i) => (
+            <g key={i} transform={`translate(${(i + Number(part.hasEarlier)) * pitch} 0)`}>
+              <EntryGlyph
+                {...cell}
+                look={i < part.committed ? 'committed' : 'stored'}
+                term={term}
+                width={pitch - 1}
+                minFontSize={minFontSize}
+              />
+            </g>
+          ))}
         </g>
-      ))
+      )
+    }
     case 'crown':
       return (
         <path

@@ -32,8 +32,13 @@ export type LabelPart =
   | { readonly kind: 'tile'; readonly term: number }
   /** A row of dots, `pitchEm` apart, that counts toward a majority. An upright one fills from the bottom. */
   | { readonly kind: 'tally'; readonly tally: Tally; readonly pitchEm: number; readonly isUpright?: true }
-  /** The last entries of a log, as small cells. The first `committed` of them are solid. */
-  | { readonly kind: 'log'; readonly terms: readonly number[]; readonly committed: number }
+  /** The last entries of a log, as small cells. The first `committed` of them are solid. An ellipsis stands for earlier ones. */
+  | {
+      readonly kind: 'log'
+      readonly terms: readonly number[]
+      readonly committed: number
+      readonly hasEarlier: boolean
+    }
   /** Pushes the parts on either side of it to the ends of the row. */
   | { readonly kind: 'stretch' }
   /** An icon. The crown stands for a leader. */
@@ -84,7 +89,10 @@ function measurePart(part: LabelPart, em: number): Size {
       return part.isUpright ? { width: height, height: width } : { width, height }
     }
     case 'log':
-      return { width: part.terms.length * LOG_CELL_EM * em, height: LINE_HEIGHT_EM * em }
+      return {
+        width: (part.terms.length + Number(part.hasEarlier)) * LOG_CELL_EM * em,
+        height: LINE_HEIGHT_EM * em,
+      }
     case 'stretch':
       return { width: 0, height: 0 }
     case 'dot':

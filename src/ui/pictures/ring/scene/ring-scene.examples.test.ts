@@ -95,7 +95,7 @@ test('a vote is shown until the voter hears from the winner', () => {
 
 describe('a status', () => {
   type Source = Partial<Parameters<typeof listStatusLabels>[0]>
-  const PLAIN = { count: null, hasLease: false, openVote: null, showsLog: false, isCrowded: false }
+  const PLAIN = { count: null, hasLease: false, openVote: null, tailLength: 0, isCrowded: false }
   function buildStatus(changes: Changes, source: Source) {
     const [first = expect.unreachable()] = listServerLabelSources(playTo(0, shortRun({})).frame)
     const server = { ...first.server, ...changes } as ServerViewModel
@@ -125,9 +125,8 @@ describe('a status', () => {
 
   test('shows the last six entries, and which of those are committed', () => {
     const log = { tailTerms: [1, 1, 1, 2, 2, 2, 3], lastIndex: 10, commitIndex: 8 }
-    expect(buildStatus(log, { showsLog: true })?.rows[0]).toMatchObject([
-      { text: '…' },
-      { terms: [1, 1, 2, 2, 2, 3], committed: 4 },
+    expect(buildStatus(log, { tailLength: 6 })?.rows[0]).toMatchObject([
+      { terms: [1, 1, 2, 2, 2, 3], committed: 4, hasEarlier: true },
     ])
   })
 })

@@ -32,7 +32,7 @@ import { listMarkedFacts, type RecentFact } from './recent-facts.ts'
 import { describeDisc, findCrown, listServerLabelSources, listTimers } from './servers.ts'
 import type { RingScene } from './shapes.ts'
 import { getShownCount } from './shown-count.ts'
-import { findOpenVote, listStatusLabels } from './statuses.ts'
+import { findOpenVote, hasKnownTail, hasLogTail, listStatusLabels } from './statuses.ts'
 
 /** What a ring depends on besides the moment. Sizes are in CSS pixels. */
 export interface RingOptions extends Size {
@@ -40,7 +40,7 @@ export interface RingOptions extends Size {
   readonly minFontSize?: number
   /** Draws each message as a still arrow, and each change at once. */
   readonly reducedMotion?: boolean
-  /** Draws the end of each server's log beside it, for views that do not show the logs. */
+  /** Draws the end of each server's log beside it, for views that do not show the logs. If one does not fit, none is drawn. */
   readonly showsLogs?: boolean
   /** The servers, entries and messages to emphasize, as chosen by a lesson or the current caption. */
   readonly subject?: PictureSubject
@@ -92,6 +92,19 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
   )
 }
 
+/** How many entries the logs beside the servers may show, in order of preference. */
+const TAIL_LENGTHS = [6, 4, 2]
+
+/** A server without its log would seem to lack those entries, so all logs are shortened, or left out, together. */
+function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
+  const withLogs = moment.frame.servers.filter(hasKnownTail)
+  for (const tailLength of options.showsLogs ? TAIL_LENGTHS : []) {
+    const scene = placeLabels(moment, layout, options, tailLength)
+    if (withLogs.every(({ id }) => hasLogTail(scene.servers[id - 1]?.status?.label))) return scene
+  }
+  return placeLabels(moment, layout, options, 0)
+}
+
 /**
  * Builds the scene in a given layout. Labels must not overlap, so they get space in this order:
  * 1. the labels of a partition's sides, such as "Majority: 3 of 5"
@@ -100,9 +113,14 @@ export function buildRingScene(actualMoment: PlaybackMoment, options: RingOption
  * 4. the explanations of servers' decisions, such as "S1’s log is behind"
  * 5. the messages
  */
-function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: RingOptions): RingScene {
+function placeLabels(
+  moment: PlaybackMoment,
+  layout: RingLayout,
+  options: RingOptions,
+  tailLength: number,
+): RingScene {
   const { subject = NO_SUBJECT, isAtRest = false, selected = null, reducedMotion = false } = options
-  const { showsLogs = false, showsClient = false, hidesMajority = false, chips = null } = options
+  const { showsClient = false, hidesMajority = false, chips = null } = options
   // A lesson's step may assert that, say, a vote was refused. Once that refusal has happened, the labels of
   // decisions and messages that are unrelated to it are left out.
   const hasAssertedDecision = findEvidence(moment, subject).length > 0
@@ -125,7 +143,7 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     layout,
     chips,
     crowned,
-    showsLogs,
+    tailLength,
     showsClient,
     hidesMajority,
     clientButton: options.clientButton ?? [],
@@ -161,7 +179,9 @@ function buildInLayout(moment: PlaybackMoment, layout: RingLayout, options: Ring
     servers: stationary.servers.map(({ disc, status }, i) => ({
       disc,
       status: unlessCovered(status),
-      statusOpacity: (counts[i]?.opacity ?? 1) * getServerOpacity(disc.id, moment),
+      // A log must not fade with the count above it.
+      statusOpacity:
+        (hasLogTail(status?.label) ? 1 : (counts[i]?.opacity ?? 1)) * getServerOpacity(disc.id, moment),
       opacity: getServerOpacity(disc.id, moment),
       timers: timers[i] ?? [],
       crown: crowns[i] ?? null,
@@ -219,7 +239,7 @@ interface StationaryInputs extends Pick<PlaybackMoment, 'facts'> {
   readonly layout: RingLayout
   readonly chips: Size | null
   readonly crowned: readonly number[]
-  readonly showsLogs: boolean
+  readonly tailLength: number
   readonly showsClient: boolean
   readonly hidesMajority: boolean
   readonly clientButton: readonly string[]
@@ -256,7 +276,7 @@ const placeStationaryParts = memoizeByObject((frame: Frame, inputs: StationaryIn
     layout.sides.some(({ servers }) => servers.length > MAX_UNCROWDED_SERVERS.side)
   // On a crowded ring, a shorter label would squeeze in where the votes travel.
   const isNarrow = !isCrowded && layout.width <= MAX_NARROW_WIDTH_PX
-  const shared = { showsLog: inputs.showsLogs, isCrowded, isNarrow }
+  const shared = { tailLength: inputs.tailLength, isCrowded, isNarrow }
   // Gather what each server's status is written from, such as its role and membership.
   const statusSources = listServerLabelSources(frame).map((source, i) => ({
     ...source,

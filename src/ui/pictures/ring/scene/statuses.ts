@@ -17,8 +17,8 @@ interface StatusSource extends ServerLabelSource {
   readonly hasLease: boolean
   /** The candidate to name in a "voted for S2" heading, or `null` to show the role instead. */
   readonly openVote: ServerId | null
-  /** Whether to show the end of the log, because no other view does. */
-  readonly showsLog: boolean
+  /** How many of the log's last entries to show, because no other view does. Every form of the status has them. */
+  readonly tailLength: number
   /** Whether the ring is too full to spell out that a server is an ordinary follower. */
   readonly isCrowded: boolean
   /** Whether the pane is so narrow that a full "voted for S2" would reach the link on which that vote travels. */
@@ -63,19 +63,18 @@ export function listStatusLabels(source: StatusSource): Label[] {
 
 function listForms(source: StatusSource): Form[] {
   const { server, count } = source
-  const log = source.showsLog ? describeLogTail(server) : []
+  const log = describeLogTail(server, source.tailLength)
   const [title, ...notes] = server.state === 'down' ? describeCrashed(server) : describeRunning(source)
   const heading = title === undefined ? [] : [toRow(title)]
   const noteRows = notes.slice(0, MAX_NOTES).map(toRow)
   const firstNote = noteRows.slice(0, 1)
   if (count === null) {
-    const fullForm = [...log, ...heading, ...noteRows]
-    const briefForm = [...heading, ...firstNote]
-    return [fullForm, briefForm, heading]
+    const forms = [[...heading, ...noteRows], [...heading, ...firstNote], heading, []]
+    return forms.map((rows) => [...log, ...rows])
   }
   // Read confirmations have their own caption, "confirming a read", and are shown without notes.
-  const details = count.of === 'votes' ? [...firstNote, ...log] : log
-  return listFormsWithCount(server, count, { heading, details })
+  const details = count.of === 'votes' ? firstNote : []
+  return listFormsWithCount(server, count, { heading, details }).map((rows) => [...rows, ...log])
 }
 
 const toRow = (part: LabelPart): Row => [part]
@@ -185,14 +184,19 @@ function formatVote(id: ServerId, isShort = false): string {
   return isShort ? t('voted {candidate}', { candidate }) : t('voted for {candidate}', { candidate })
 }
 
-const MAX_TAIL_ENTRIES = 6
+/** Whether a server's log has anything to draw, if only the ellipsis for a snapshot. */
+export const hasKnownTail = ({ lastIndex, unrecorded }: ServerViewModel): boolean =>
+  lastIndex > 0 && !unrecorded?.includes('log')
 
-/** Returns a row with the last entries of a server's log, after an ellipsis if there are earlier ones. */
-function describeLogTail({ tailTerms, lastIndex, commitIndex, unrecorded }: ServerViewModel): Row[] {
-  if (tailTerms.length === 0 || unrecorded?.includes('log')) return []
-  const terms = tailTerms.slice(-MAX_TAIL_ENTRIES)
+/** Returns a row with up to `length` of the last entries of a server's log, or no row if there are none. */
+function describeLogTail(server: ServerViewModel, length: number): Row[] {
+  if (length === 0 || !hasKnownTail(server)) return []
+  const { tailTerms, lastIndex, commitIndex } = server
+  const terms = tailTerms.slice(-length)
   const hiddenCount = lastIndex - terms.length
-  return [
-    [...(hiddenCount > 0 ? [words('…')] : []), { kind: 'log', terms, committed: commitIndex - hiddenCount }],
-  ]
+  return [[{ kind: 'log', terms, committed: commitIndex - hiddenCount, hasEarlier: hiddenCount > 0 }]]
 }
+
+/** Whether a status shows the end of its server's log. */
+export const hasLogTail = (label: Label | undefined): boolean =>
+  label?.rows.some(([part]) => part?.kind === 'log') ?? false
