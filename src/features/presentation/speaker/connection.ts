@@ -14,6 +14,7 @@ import { freezeTime } from '#services/actions/freeze-time.ts'
 import { getPlaybackStatus, resumePlayback, seekToViewingTime } from '#services/actions/playback.ts'
 import { replayEpisode } from '#services/actions/replay.ts'
 import { askWhyAbout, closeWhy, getWhyStore, openWhy, releaseWhySubject } from '#services/actions/why.ts'
+import { showsCluster } from '#services/lesson-player/current-step.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
 import {
   getCurrentStep,
@@ -46,7 +47,6 @@ import {
   useOfferPresentedLesson,
 } from '../control/navigation.ts'
 import { useClicker } from '../control/use-clicker.ts'
-import { showsCluster } from '../slides/PresentedSlide.tsx'
 import {
   type OpenWhy,
   openSpeakerWindowChannel,
