@@ -62,6 +62,7 @@ export function EditableLogGrid(props: Props) {
       <StaticLogs
         {...SIZES}
         maxHeight={props.maxHeight}
+        prefersWholeLogs={onChange !== undefined}
         // A selection that the user cannot change is the subject of a question, so it must be in view.
         {...(selected && !props.onSelect && { opensAt: toShownIndex(board, selected.index) })}
         logs={onChange === undefined ? logs : logs.map((log, row) => withControls(log, row, props))}

@@ -86,3 +86,12 @@ test('logs fit their container, or else its edge cuts through an entry', () => {
       expect(scene.width <= width || isCut, `${length} entries in ${width} pixels`).toBe(true)
     }
 })
+
+test('logs that are wanted whole are squeezed to fit a phone, unless they would scroll anyway', () => {
+  const options = { width: 390, minCellSize: 38, minFontSize: 14 }
+  const build = (length: number) =>
+    buildStaticLogsScene(longLogs(length), { ...options, prefersWholeLogs: true })
+  expect(build(13).width).toBeLessThanOrEqual(390)
+  expect(build(13).rows[0]?.cells[0]?.box.height).toBe(38)
+  for (const length of [5, 30]) expect(build(length)).toEqual(buildStaticLogsScene(longLogs(length), options))
+})

@@ -60,6 +60,8 @@ export interface StaticLogsOptions {
   readonly minFontSize?: number | undefined
   /** The smallest width and height of a cell. The default is a little more than WCAG 2.2 asks of a target. */
   readonly minCellSize?: number | undefined
+  /** Whether to go below the smallest font size and cell width, if the logs then fit without scrolling. */
+  readonly prefersWholeLogs?: boolean
 }
 
 /** Where a log and its entries are. */
@@ -120,9 +122,26 @@ export function buildStaticLogsScene(
   options: StaticLogsOptions,
 ): StaticLogsScene {
   const sizes = chooseSizes(options)
-  const { fontSize, minFontSize } = sizes
+  const scene = layOutScene(logs, sizes)
+  if (scene.width <= options.width || !options.prefersWholeLogs) return scene
+  const squeezed = layOutScene(logs, { ...sizes, ...SQUEEZED_SIZES })
+  return squeezed.width <= options.width ? squeezed : scene
+}
+
+/** The sizes at which Figure 7 fits a phone. Cells keep their height, so that they can still be tapped. */
+const SQUEEZED_SIZES = {
+  minFontSize: 12,
+  nameFontSize: 13,
+  noteFontSize: 12,
+  minCellWidth: 17,
+  cellGap: 3,
+  nameGap: 6,
+} as const
+
+function layOutScene(logs: readonly StaticLog[], sizes: Sizes): StaticLogsScene {
+  const { fontSize, minFontSize, nameGap } = sizes
   const nameWidth = measureNameColumn(logs, sizes)
-  const left = MARGIN_PX + nameWidth + NAME_GAP_EM * fontSize
+  const left = MARGIN_PX + nameWidth + nameGap
   const columns = layOutColumns(logs, left, sizes)
   const { indexes, pitch, gap } = columns
 
@@ -151,7 +170,10 @@ function chooseSizes({ width, maxHeight = Infinity, minFontSize = 12, minCellSiz
     width,
     maxHeight,
     minFontSize,
-    minCellSize,
+    minCellWidth: minCellSize,
+    minCellHeight: minCellSize,
+    cellGap: CELL_GAP_EM * fontSize,
+    nameGap: NAME_GAP_EM * fontSize,
     fontSize,
     nameFontSize: NAME_FONT_SIZE_EM * fontSize,
     noteFontSize: Math.max(minFontSize, NOTE_FONT_SIZE_EM * fontSize),
@@ -193,11 +215,10 @@ interface Columns {
 
 /** Divides the width to the right of `left` among the log indexes. */
 function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): Columns {
-  const { width, fontSize, minFontSize, minCellSize, maxCellScale } = sizes
+  const { width, minFontSize, minCellWidth, cellGap: gap, maxCellScale } = sizes
   const entries = logs.flatMap((log) => log.entries)
   const indexes = listIndexes(entries)
   const hasLabels = entries.some((entry) => getEntryLabel(entry) !== '' && entry.look !== 'expected')
-  const gap = CELL_GAP_EM * fontSize
   const longestHeading = `${indexes.at(-1) ?? ''}`
   // A probe's label can shorten to its term and a question mark, as in "3?". So every cell is wide enough for that
   // form, but a probe's full label does not widen the columns.
@@ -206,7 +227,7 @@ function layOutColumns(logs: readonly StaticLog[], left: number, sizes: Sizes): 
     ...entries.flatMap((entry) => [`${entry.term}?`, entry.look === 'probe' ? '' : getEntryLabel(entry)]),
   ]
   const minWidth = Math.max(
-    minCellSize,
+    minCellWidth,
     ...textsToFit.map((text) => estimateLabelWidth(text, minFontSize) + gap),
   )
   const maxWidth = (hasLabels ? MAX_CELL_PX.labeledWidth : MAX_CELL_PX.width) * maxCellScale
@@ -225,13 +246,13 @@ function layOutRows(
   { top, nameWidth, columns }: { top: number; nameWidth: number; columns: Columns },
   sizes: Sizes,
 ): { rows: StaticRow[]; bottom: number } {
-  const { maxHeight, fontSize, minFontSize, nameFontSize, noteFontSize, minCellSize, maxCellScale } = sizes
+  const { maxHeight, fontSize, minFontSize, nameFontSize, noteFontSize, minCellHeight, maxCellScale } = sizes
   const { cellWidth, hasLabels, xOf } = columns
   const rowGap = ROW_GAP_EM * fontSize
   const heightForText = hasLabels
     ? 2 * minFontSize + TWO_LINE_CELL_PADDING_PX
     : ONE_LINE_CELL_HEIGHT_EM * minFontSize
-  const minHeight = Math.max(minCellSize, heightForText)
+  const minHeight = Math.max(minCellHeight, heightForText)
   const fittingHeight = (maxHeight - top - MARGIN_PX + rowGap) / logs.length - rowGap
   const cellHeight = clamp(Math.min(cellWidth, fittingHeight), minHeight, MAX_CELL_PX.height * maxCellScale)
   let y = top

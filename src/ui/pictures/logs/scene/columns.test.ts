@@ -58,6 +58,16 @@ test('a slide with eight entries keeps their commands on a phone', () => {
   })
 })
 
+test.for([
+  { width: 390, omitted: ['ring'], plannedLength: 12 },
+  { width: 360, omitted: ['ring'], plannedLength: 13 },
+  { width: 390, omitted: [], plannedLength: 12, prefersWholeLogs: true },
+  { width: 360, omitted: [] },
+] as const)('a phone presents all twelve initial entries with %j', (options) => {
+  const { columns } = buildLastScene(12, { ...options, height: 340, minFontSize: 14, initialLength: 12 })
+  expect(columns).toMatchObject({ firstVisibleIndex: 1, maxScrollOffset: 0 })
+})
+
 test('growing logs move smoothly, and hide no entry beside an empty column', { tags: 'slow' }, () => {
   const run = growingRun(20, 3)
   let before: { scrollOffset: number; visibleCount: number } | undefined

@@ -31,6 +31,8 @@ const PITCH_EM = {
   commands: 3.8,
   /** The least at which cells show their terms. */
   terms: 1.75,
+  /** The least at which cells show terms of one digit. */
+  digits: 1.3,
   /** Enough for a term, or for the `cfg` that marks a configuration entry. */
   roomyTerms: 2.4,
 } as const
@@ -126,7 +128,7 @@ export function layOutColumns(inputs: Inputs): LogColumns {
   const { capacity, labelSize } = chooseCapacity(inputs, width, planned)
   // Logs longer than `maxVisible` scroll. With `prefersWholeLogs`, they first narrow until only their terms fit.
   const maxVisible = options.prefersWholeLogs
-    ? clamp(longest, capacity, countColumns(width, PITCH_EM.terms * fontSize))
+    ? Math.max(capacity, Math.min(longest, countColumns(width, PITCH_EM.terms * fontSize)))
     : capacity
   const canSpareMany = maxVisible >= MANY_COLUMNS && maxVisible >= initialLength + SPARE_COLUMNS.many
   const spareColumns = canSpareMany ? SPARE_COLUMNS.many : SPARE_COLUMNS.few
@@ -176,13 +178,22 @@ function chooseCapacity(inputs: Inputs, width: number, plannedLength = 0) {
  * Returns how many columns must fit without scrolling. A slide asks for its planned logs, and any layout asks for
  * the initial logs plus one new entry. Logs that would not fit even without their commands are left to scroll.
  */
-function countRequiredColumns({ options, fontSize }: Inputs, width: number, plannedLength: number): number {
+function countRequiredColumns(
+  { frame, options, fontSize }: Inputs,
+  width: number,
+  plannedLength: number,
+): number {
   const { initialLength = 0 } = options
   const maxColumns = countColumns(width, PITCH_EM.terms * fontSize)
   const slideColumns = Math.max(initialLength + 1, plannedLength)
   // `plannedLength` is fractional while a column opens. A partly open column need not fit.
   if (isSlide(options) && slideColumns < maxColumns + 1) return slideColumns
-  return initialLength < maxColumns ? initialLength + 1 : 1
+  if (initialLength < maxColumns) return initialLength + 1
+  // In a narrow pane, the initial logs are squeezed further if their terms allow it, as for Figure 7 on a phone.
+  const isNarrow = options.width < MAX_NARROW_PANE_EM * fontSize
+  const canSqueeze = isNarrow && frame.servers.every(({ lastTerm }) => lastTerm < 10)
+  const digitColumns = canSqueeze ? countColumns(width, PITCH_EM.digits * fontSize) : 0
+  return initialLength <= digitColumns ? Math.min(initialLength + 1, digitColumns) : 1
 }
 
 const measureCellWidth = (pitch: number): number => pitch - Math.max(CELL_GAP.minPx, CELL_GAP.ratio * pitch)
