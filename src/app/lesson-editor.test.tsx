@@ -190,7 +190,7 @@ test('students and slides get no spare option, and the right answer stays right'
   await expectText(() => document.querySelector('.question-option[data-correct]'), 'Nobody')
   await edit(text)
   const options = document.querySelector('.editor-slide .slide-options')?.children ?? []
-  expect([...options].map(({ textContent }) => textContent)).toEqual(['S1', 'Nobody'])
+  expect([...options].map(({ textContent }) => textContent)).toEqual(['A. S1', 'B. Nobody'])
 })
 
 test('a link whose question has no written option opens without that question', async () => {

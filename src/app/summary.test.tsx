@@ -135,7 +135,7 @@ test('the clicker leads from a part to the summary, the slide and the next one, 
   await press('{PageDown}')
   expect([readHeadings(), readTexts('.slide-heading'), readMs(run)]).toEqual([[], ['Committed'], 200])
   await press('{PageDown}{PageDown}')
-  expect([readTexts('.slide-words .slide-option'), canSummarize(run)]).toEqual([['Yes', 'No'], false])
+  expect([readTexts('.slide-words .slide-option'), canSummarize(run)]).toEqual([['A. Yes', 'B. No'], false])
   await press('{PageDown}')
   expect(canSummarize(run)).toBe(true)
 })

@@ -34,11 +34,11 @@ export function PrintSheets({ deck, layout, hasAnswers }: Props) {
   const { width } = useElementSize(box, {})
   const slides = deck.slides
     .filter(({ slide }) => hasAnswers || slide?.kind !== 'answer')
-    .map(({ slide, element }) => {
+    .map(({ slide, element }, i) => {
       // A question's speaker notes give away its answer, so they are printed only if the answers are.
       const showsNotes = slide !== null && layout === 'notes' && (hasAnswers || slide.kind === 'plain')
       return (
-        <div key={`${slide?.index} ${slide?.kind}`}>
+        <div key={i}>
           <div className="print-slide" ref={(frame) => frame?.replaceChildren(element)} />
           {showsNotes && (
             <p className="print-notes" ref={(notes) => void (notes && makeAnchorsPublic(notes))}>

@@ -16,6 +16,7 @@ import { WithServerNames } from '#ui/components/WithServerNames.tsx'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { makeAnchorsPublic } from './anchors.ts'
 import { CornerLink } from './CornerLink.tsx'
+import { divideLongSlide } from './continuation-slides.ts'
 import { type Deck, type DeckSlide, listDeckSlides, withRecapStep } from './deck.ts'
 import { findStepLink } from './links.ts'
 import '#ui/sharing/svg-export/offscreen.css'
@@ -32,7 +33,7 @@ export interface ExportProgress {
  * drawing fails or is canceled.
  * @param titleSlide What the first slide shows.
  * @param read Gets the drawn element, which is 1280 × 720 pixels and is removed afterward. `slide` is `null` for the
- * title slide.
+ * title slide. A long text makes several elements of one slide.
  */
 export async function renderSlides<Result>(
   deck: Deck,
@@ -88,14 +89,16 @@ export async function renderSlides<Result>(
       await waitUntilDrawn(container, signal)
       failure.signal.throwIfAborted()
       makeAnchorsPublic(container)
-      shrinkOverflowingText(container)
       for (const [i, slide] of batch.entries()) {
         // Reading a whole batch in one task would keep the page from responding.
         await new Promise((resolve) => setTimeout(resolve))
         signal.throwIfAborted()
-        results.push(await read(container.children[i] as HTMLElement, slide))
-        signal.throwIfAborted()
-        onProgress(results.length / slides.length)
+        for (const element of divideLongSlide(container.children[i] as HTMLElement)) {
+          shrinkOverflowingText(element)
+          results.push(await read(element, slide))
+          signal.throwIfAborted()
+        }
+        onProgress((slides.indexOf(slide) + 1) / slides.length)
       }
     }
     return results
@@ -155,7 +158,7 @@ async function waitUntilDrawn(container: HTMLElement, signal: AbortSignal): Prom
 const MIN_TEXT_SCALE = 0.05
 const TEXT_SCALE_FACTOR = 0.9
 
-/** Shrinks overflowing text until it fits, since paper cannot scroll. Styles multiply font sizes by `--fit`. */
+/** Shrinks text that cannot be divided until it fits. Styles multiply font sizes by `--fit`. */
 function shrinkOverflowingText(container: HTMLElement): void {
   const selector = '.text-slide, .slide-words .slide-caption, .title-slide-words'
   for (const box of container.querySelectorAll<HTMLElement>(selector)) {

@@ -3,28 +3,17 @@
 import { useEffect } from 'react'
 import { closeDialog, isPresenting, isScreenBlank } from '#services/ui-state/ui-store.ts'
 import { isButtonActivationKey } from '../components/keyboard/use-keyboard-commands.ts'
-
-/** Positions that differ by less than this count as equal, since zooming rounds them. */
-const TOLERANCE_PX = 4
+import { measurePageTurn } from '../components/scroll-by-page.ts'
 
 /** Scrolls the open summary to what is cut off below (1) or above (−1). If nothing is, closes it. */
 export function turnSummaryPage(direction: 1 | -1): void {
   const body = document.querySelector('.dialog.full > .dialog-body')
   if (body === null) return closeDialog()
-  const view = body.getBoundingClientRect()
-  /** How far a block reaches beyond the edge of the view that lies in a direction. */
-  const measureOverhang = (block: Element, side: number) => {
-    const { top, bottom } = block.getBoundingClientRect()
-    return side === 1 ? bottom - view.bottom : view.top - top
-  }
   const blocks = [...body.querySelectorAll('.summary-panel, .summary-outcome')]
-  if (direction === -1) blocks.reverse()
-  const next = blocks.find((block) => measureOverhang(block, direction) > TOLERANCE_PX)
-  if (next === undefined) return closeDialog()
-  // A block that is taller than the view takes several presses.
-  const hasBegun = measureOverhang(next, -direction) > -0.1 * view.height
-  if (hasBegun) body.scrollBy(0, 0.8 * direction * body.clientHeight)
-  else next.scrollIntoView({ block: direction === 1 ? 'start' : 'end' })
+  const extents = blocks.map((block) => block.getBoundingClientRect())
+  const distance = measurePageTurn(body.getBoundingClientRect(), extents, direction)
+  if (distance === 0) closeDialog()
+  else body.scrollBy(0, distance)
 }
 
 const KEY_DIRECTIONS: Readonly<Record<string, 1 | -1>> = {

@@ -22,6 +22,7 @@ import { toggleHighlight, updateStep } from '../model/edits.ts'
 import { getPlayheadPosition } from '../state/moments.ts'
 import { useEditor, useEditorState } from './editor-context.ts'
 import { focusStepField } from './field-focus.ts'
+import { OverflowWarning } from './OverflowWarning.tsx'
 import './lesson-editor.css'
 
 const MIN_FONT_SIZE_PX = 11
@@ -44,6 +45,7 @@ export function SlidePane() {
       <div className="editor-slide-room">
         <div className="editor-slide">{renderSlide(step, isAtStep)}</div>
       </div>
+      <OverflowWarning step={step} />
       {step.scene !== null && (
         <div className="editor-cluster-controls">
           <ActionBar hasDetails={false} />

@@ -5,6 +5,7 @@
 // simulator can be presented too. Its steps then form a lesson that explains the scenario.
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
+import { flushSync } from 'react-dom'
 import { isDemonstration, type Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -35,6 +36,7 @@ import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.t
 import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
+import { findAdjacentPage, LAST_PAGE, type SlidePage, showSlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import { turnSummaryPage } from '#ui/summary/turn-page.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
 import { getShownAnswers } from './shown-answers.ts'
@@ -44,6 +46,7 @@ export function advancePresentation(run: Run): void {
   if (moveInSummary(run, 1)) return
   if (leaveTitleSlide(run)) return
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
+  if (turnSlidePage(run, 1)) return
   if (revealAnswerOrAdvance(run)) return
   // No step is ahead. At the last step, finish the lesson but stay on its page, so that one press too many does not
   // take the audience elsewhere. Anywhere else, advance the simulation as the Step forward button does.
@@ -55,8 +58,15 @@ export function advancePresentation(run: Run): void {
 /** Handles the "Back" command, which retraces what "Next" has shown, answers included, back to the title slide. */
 export function goBackInPresentation(run: Run): void {
   if (moveInSummary(run, -1)) return
-  const state = getLessonStore(run).getState()
   if (hasDepartedFromSlide(run)) return returnToSlide(run)
+  if (turnSlidePage(run, -1)) return
+  // A long slide is entered at its end, so it has to be rendered first.
+  flushSync(() => goToPreviousSlide(run))
+  showSlidePage(findPresentedSlide(), LAST_PAGE)
+}
+
+function goToPreviousSlide(run: Run): void {
+  const state = getLessonStore(run).getState()
   if (goBackThroughAnswer(run, state)) return
   if (!explainsScenario(state.lesson)) {
     const hasReturnedToTitle = returnToTitleSlide(run)
@@ -75,6 +85,25 @@ function moveInSummary(run: Run, direction: 1 | -1): boolean {
   else return false
   return true
 }
+
+/** Shows the next or previous page of a slide whose text does not fit. Returns false if there is none. */
+function turnSlidePage(run: Run, direction: 1 | -1): boolean {
+  const page = findSlidePage(run, direction)
+  if (page !== null) showSlidePage(findPresentedSlide(), page)
+  return page !== null
+}
+
+function findSlidePage(run: Run, direction: 1 | -1): SlidePage | null {
+  const { isPlayingToStep, isAnswerRevealed, isFinished } = getLessonStore(run).getState()
+  if (isPlayingToStep || hasDepartedFromSlide(run)) return null
+  // The text above a question has been shown before its answer.
+  const showsAnswer = isAnswerRevealed && !isFinished
+  return findAdjacentPage(findPresentedSlide(), direction, showsAnswer ? ['caption'] : ['text', 'caption'])
+}
+
+/** Returns the element of the slide that the audience sees, or an empty stand-in if something has taken its place. */
+export const findPresentedSlide = (): ParentNode =>
+  document.querySelector('.presentation-view .slide') ?? new DocumentFragment()
 
 const isSummaryOpen = (): boolean => uiStore.getState().dialog === 'summary'
 
@@ -105,12 +134,17 @@ export interface UpcomingSlide {
   readonly kind: 'step' | 'answer' | 'end'
   /** Whether `index` is that of the step to which a detour returns. */
   readonly endsDetour?: true
+  /** Set if this is a further page of the current slide. */
+  readonly page?: SlidePage
 }
 
 /** Predicts the slide that `advancePresentation` will lead to. Returns `null` if there is no further one. */
 export function getUpcomingSlide(run: Run): UpcomingSlide | null {
   const state = getLessonStore(run).getState()
   const { lesson, index, isAnswerRevealed, detourFrom } = state
+  const page = findSlidePage(run, 1)
+  if (page !== null)
+    return { index, kind: state.isFinished ? 'end' : isAnswerRevealed ? 'answer' : 'step', page }
   if (lesson.steps.length === 0 || state.isFinished) return null
   if (nextShowsCurrentStep(run, state)) return { index, kind: isAnswerRevealed ? 'answer' : 'step' }
   if (hasUnrevealedAnswer(state) && isAtOrSeekingStep(run, state)) return { index, kind: 'answer' }
@@ -148,6 +182,7 @@ export function getPresentationNextLabel(run: Run): string {
   if (isAwayFromSummary(run)) return t('Back to the summary')
   if (activeComparison() !== null) return t('Back to the lecture')
   if (state.isAtTitle) return t('Start')
+  if (findSlidePage(run, 1) !== null) return t('Continue')
   return hasDepartedFromSlide(run) ? t('Back to the lecture') : getNextLabel(run, state)
 }
 

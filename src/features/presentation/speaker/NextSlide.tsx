@@ -14,6 +14,7 @@ import { useElementSize } from '#ui/components/hooks/browser.ts'
 import { RunContext, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
+import { FIRST_PAGE, showSlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import { getSlideText } from '#ui/lesson/slide/slide-text.ts'
 import { MarkupLine } from '#ui/lesson/text/MarkupText.tsx'
 import { getMainLesson, type UpcomingSlide } from '../control/navigation.ts'
@@ -26,7 +27,7 @@ const SLIDE_SIZE = { width: 1280, height: 720 }
 /** A still picture of what the next press will show. A screen reader gets its title. */
 export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
   // If Next ends a detour, the slide belongs to the lesson that the detour interrupted.
-  const { endsDetour } = upcoming
+  const { endsDetour, page = FIRST_PAGE } = upcoming
   const lesson = useLessonState((state) => (endsDetour ? getMainLesson(state) : state).lesson)
   const frozen = useFrozenSlide(lesson, upcoming)
   const container = useRef<HTMLDivElement>(null)
@@ -42,7 +43,10 @@ export function NextSlide({ upcoming }: { readonly upcoming: UpcomingSlide }) {
         <MarkupLine text={title} />
       </p>
       <div className="speaker-upcoming-frame" ref={container} inert aria-hidden="true">
-        <div style={{ ...SLIDE_SIZE, scale: `${scale}` }}>
+        <div
+          style={{ ...SLIDE_SIZE, scale: `${scale}` }}
+          ref={(slide) => void (slide && showSlidePage(slide, page))}
+        >
           {frozen && canDraw && <FrozenSlide run={frozen} />}
         </div>
       </div>

@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
-import { formatAnswer } from '#content/lessons/answer-text.ts'
+import { formatAnswer, getReply } from '#content/lessons/answer-text.ts'
 import type { Lesson, LessonStep } from '#content/lessons/lesson.ts'
 import {
   describeElectionForecast,
@@ -10,6 +10,8 @@ import { t, tInContext } from '#core/i18n/translate.ts'
 import type { Question } from '#core/scenario/step.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { findCorrectAnswer } from '#services/lessons/grading.ts'
+import { getOptionLetters } from '#services/lessons/option-letters.ts'
+import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { savedLessonStore, watchSavedLessons } from '#services/lessons/saved-lessons.ts'
 import { findHostedPage, hostedPagesStore } from '#services/sharing/hosted-pages.ts'
 import { formatServerName } from '#ui/components/format.ts'
@@ -59,7 +61,7 @@ export function SpeakerNotes({ isSuspended, hasDialog }: Props) {
               : t(/* id: answerNotShown */ 'Answer (not shown to the audience yet)')}
           </h2>
           {question.kind === 'winners' && <ElectionWinners key={state.index} step={step} />}
-          {listAnswerParagraphs(question)
+          {listAnswerParagraphs(question, state.lesson)
             .filter(Boolean)
             .map((paragraph) => (
               <p key={paragraph}>
@@ -86,12 +88,16 @@ function PageWarning({ lesson }: { readonly lesson: Lesson }) {
 }
 
 /** Returns the answer that the question's author wrote and its explanation, as markup. Paragraphs may be empty. */
-function listAnswerParagraphs(question: Question): string[] {
+function listAnswerParagraphs(question: Question, lesson: Lesson): string[] {
   if (question.kind === 'choice') {
+    const letters = getOptionLetters(question, lesson)
     // An open question has no correct option, so every option is listed.
-    const options = question.options.filter(({ text }, i) => text !== '' && (question.right ?? i) === i)
-    // `reply` is the feedback on an option. If it is empty, the separator is removed too.
-    return options.map(({ text, reply }) => `**${text}** · ${reply}`.replace(/ · $/, ''))
+    const listed = getOptionOrder(question, lesson).filter((i) => (question.right ?? i) === i)
+    return listed.map((i) => {
+      const label = [letters.get(i), formatAnswer(question, [i])].filter(Boolean).join('. ')
+      // If there is no feedback on the option, the separator is removed too.
+      return `**${label}** · ${getReply(question, i)}`.replace(/ · $/, '')
+    })
   }
   const correct = findCorrectAnswer(question)
   const answer =

@@ -27,6 +27,7 @@ import { ToastRegion } from '#ui/components/ToastRegion.tsx'
 import { WithServerNames } from '#ui/components/WithServerNames.tsx'
 import { SINGLE_EVENT_BINDINGS, usePrefersSingleEvents } from '#ui/controls/playback/step-commands.ts'
 import { usePointerTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
+import { showSlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, getPresentedStepNumber, useOfferPresentedLesson } from '../control/navigation.ts'
 import { createSlideKeyBindings } from '../control/slide-keys.ts'
@@ -83,7 +84,7 @@ export function SpeakerNotesPage({ presentationId }: { presentationId: string })
       <div className="speaker">
         <main className="speaker-main">
           <WithServerNames>
-            <div className="speaker-slide">
+            <div className="speaker-slide" ref={(slide) => void (slide && showSlidePage(slide, status.page))}>
               <PresentedSlide minFontSize={MIN_FONT_SIZE_PX} eventText={<RestText />} why={<Why />} />
             </div>
             <SpeakerActions isPlaying={status.playback === 'playing'} send={channel.send} />

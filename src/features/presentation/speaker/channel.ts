@@ -16,6 +16,7 @@ import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { PersistentDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
+import type { SlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import type { Point } from '#ui/pictures/common/geometry.ts'
 import type { UpcomingSlide } from '../control/navigation.ts'
 
@@ -37,6 +38,8 @@ export interface PresentationStatus {
 
   /** What Next does at the current step, such as "Show me". */
   readonly nextLabel: string
+  /** How far a long slide is scrolled. */
+  readonly page: SlidePage
   /** The slide that Next will show, if any. */
   readonly upcoming: UpcomingSlide | null
   /** Whether the presenter has left the lesson to experiment. */

@@ -38,7 +38,9 @@ import { executeUiCommand, listUiCommandStates } from '#ui/components/extensions
 import { getDebuggerStore, whyCannotShowDebugger } from '#ui/components/hooks/debugger-state.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { drawTrail } from '#ui/lesson/present-mode/pointer-trail.ts'
+import { getSlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import {
+  findPresentedSlide,
   getPresentationNextLabel,
   getUpcomingSlide,
   goToPresentationStep,
@@ -236,6 +238,7 @@ function getStatus(run: Run, position: Status['position']): Status {
     debuggerTab: getDebuggerStore(run).getState().tab,
     why: isOpen ? { subject } : null,
     nextLabel: getPresentationNextLabel(run),
+    page: getSlidePage(findPresentedSlide()),
     upcoming: getUpcomingSlide(run),
     isSuspended: isLessonSuspended(run, state) || activeComparison() !== null,
     isBlank: isScreenBlank(),

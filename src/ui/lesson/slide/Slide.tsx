@@ -18,6 +18,7 @@ import { getSlideFontSize } from '../../pictures/ring/layout/ring-layout.ts'
 import { StepPicture, usePictureSubject } from '../layout/StepPicture.tsx'
 import { TextSlide } from '../layout/TextSlide.tsx'
 import { MajorityLegend } from '../question/MajorityPicker.tsx'
+import { OptionLetter } from '../question/OptionLetter.tsx'
 import { LessonSources } from '../step/LessonSources.tsx'
 import { StepRules } from '../step/StepRules.tsx'
 import { MarkupLine, MarkupText } from '../text/MarkupText.tsx'
@@ -101,7 +102,12 @@ export function Slide({ minFontSize = 0, replacement, picture, onPartClick, why,
                 </h2>
               ))}
           </div>
-          {replacement ? <Replacement>{replacement.text}</Replacement> : <Caption {...words} />}
+          {/* The key makes a long caption start at its top. */}
+          {replacement ? (
+            <Replacement>{replacement.text}</Replacement>
+          ) : (
+            <Caption key={words.text} {...words} />
+          )}
         </section>
         <div className="slide-picture" ref={pictureBox} data-subject={panes}>
           {picture ?? <Picture fontSize={fontSize} onPartClick={onPartClick} />}
@@ -200,8 +206,8 @@ function Replacement({ children }: { readonly children: ReactNode }) {
 
 /** Words that are wider than this many Latin letters would not fit on two lines, and get a smaller font. */
 const MAX_SHORT_TEXT_WIDTH = 150
-/** The width of an option's frame, in letters. */
-const OPTION_PADDING = 5
+/** The width of an option's frame and its letter, in letters. */
+const OPTION_PADDING = 7
 
 /** Returns the width of a text in Latin letters. A Chinese character counts as two. */
 const estimateWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length
@@ -242,7 +248,7 @@ function Caption({ text, question: answeredQuestion = '', options }: SlideText) 
   )
 }
 
-function Option({ text, isCorrect, answer }: SlideOption) {
+function Option({ letter, text, isCorrect, answer }: SlideOption) {
   const run = useRun()
   const isChosen = useLessonState(({ chosenAnswers }) => chosenAnswers.includes(answer))
   const isRevealed = useLessonState((state) => state.isAnswerRevealed)
@@ -265,6 +271,7 @@ function Option({ text, isCorrect, answer }: SlideOption) {
     >
       {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
       {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
+      <OptionLetter letter={letter} />
       {text}
     </button>
   )

@@ -44,6 +44,30 @@ test('the text of a text step is its body', () => {
   expect(slide).toMatchObject({ title: 'Plan', body: '- Elections', text: '' })
 })
 
+test.for([
+  [['Yes', 'No', 'Maybe'], 'ABC'],
+  [['S1, S2', 'S3'], 'AB'],
+  [['A follower', 'B is wrong'], 'AB'],
+  [['(a) and (b)', '(c) and (d)', '(f)'], 'ABC'],
+  [['(c)', '(a)', 'Neither'], ''],
+  [['A. Yes', 'B. No'], ''],
+  [['a) Yes', 'b) No'], ''],
+] as const)('the options %j have the letters %j', ([texts, letters]) => {
+  const options = texts.map((text, i) => `- [${i === 0 ? 'x' : ' '}] ${text}`).join('\n')
+  const slide = getSlideText(writeStep(`## Quiz\n\n### Which?\n\n${options}`))
+  expect(slide.options.map(({ letter }) => letter).join('')).toBe(letters)
+})
+
+test('letters follow a shuffled order, and the answer keeps its letter', () => {
+  const { lesson } = writeStep('## Quiz\n\n### Which?\n\n- [x] One\n- [ ] Two\n- [ ] Three\n- [ ] Four')
+  const state = { lesson: { ...lesson, id: 'quiz' }, index: 0 }
+  const { options } = getSlideText(state)
+  expect(options[0]?.text).not.toBe('One')
+  expect(options.map(({ letter }) => letter)).toEqual(['A', 'B', 'C', 'D'])
+  const [revealed] = getSlideText({ ...state, isAnswerRevealed: true }).options
+  expect(revealed?.letter).toBe(options.find(({ text }) => text === 'One')?.letter)
+})
+
 test('a question replaces the title, and then the correct option’s feedback does, whatever was chosen', () => {
   const state = writeStep(`## Two suffice
 

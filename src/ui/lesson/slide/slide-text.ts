@@ -19,6 +19,7 @@ import {
   type LessonState,
 } from '#services/lesson-player/lesson-state.ts'
 import { findCorrectAnswer } from '#services/lessons/grading.ts'
+import { getOptionLetters } from '#services/lessons/option-letters.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatSolution } from '../goal/goal-actions.ts'
 
@@ -43,6 +44,8 @@ export interface SlideText {
 
 /** An answer that a slide offers or reveals. */
 export interface SlideOption {
+  /** Only a multiple-choice question has letters. Servers go by their names, as in the picture. */
+  readonly letter?: string | undefined
   readonly text: string
   /** False until the question is answered. */
   readonly isCorrect: boolean
@@ -136,7 +139,10 @@ function listOptions(question: Question, { scene }: LessonStep, lesson: Lesson):
     isCorrect: false,
     answer,
   })
-  if (question.kind === 'choice') return getOptionOrder(question, lesson).map(toOption)
+  if (question.kind === 'choice') {
+    const letters = getOptionLetters(question, lesson)
+    return getOptionOrder(question, lesson).map((i) => ({ ...toOption(i), letter: letters.get(i) }))
+  }
   if (question.kind !== 'servers' && question.kind !== 'winners') return []
   const servers = Array.from({ length: scene?.servers ?? 0 }, (_, i) => toOption(i + 1))
   const hasOneRightServer = question.kind === 'servers' && question.right.length === 1

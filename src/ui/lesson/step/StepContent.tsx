@@ -10,6 +10,7 @@ import {
 import { t } from '#core/i18n/translate.ts'
 import { NO_SERVER_ANSWER, type Question } from '#core/scenario/step.ts'
 import { isPredictionStep } from '#services/lesson-player/current-step.ts'
+import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 import { getStepLabel } from '#services/lesson-player/outline.ts'
 import {
   chooseAnswer,
@@ -18,6 +19,7 @@ import {
   revealAnswerOrAdvance,
 } from '#services/lesson-player/questions.ts'
 import { getCompletionId } from '#services/lessons/grading.ts'
+import { getOptionLetters } from '#services/lessons/option-letters.ts'
 import { getOptionOrder } from '#services/lessons/option-order.ts'
 import { formatServerName } from '../../components/format.ts'
 import { FamiliarTermsContext } from '../../components/GlossaryText.tsx'
@@ -25,8 +27,8 @@ import { useRun, useRunState } from '../../components/hooks/run-context.ts'
 import { useLessonState } from '../../components/hooks/use-lesson-state.ts'
 import { lazyPane } from '../../components/lazy/lazy-component.tsx'
 import { Feedback, Reply } from '../question/Feedback.tsx'
-
-import { ShuffleSeedContext, useStepQuestionId } from '../question/lesson-answers.ts'
+import { DEFAULT_SHUFFLE_SEED, ShuffleSeedContext, useStepQuestionId } from '../question/lesson-answers.ts'
+import { OptionLetter } from '../question/OptionLetter.tsx'
 import { MarkupText } from '../text/MarkupText.tsx'
 import { useFamiliarTerms } from '../text/use-familiar-terms.ts'
 import '../../components/question-option.css'
@@ -124,9 +126,13 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
   // `rightIndex` is `null` if no option is right or wrong.
   const { options, right: rightIndex } = question
   const isGraded = rightIndex !== null && !isPrediction
+  const seed = use(ShuffleSeedContext)
+  // Someone who follows a lecture on a phone sees the letters of the slide. In homework, the order is another.
+  const isSlide = useLessonState((state) => (getCurrentStep(state)?.origin ?? lesson).isDeck === true)
+  const letters = isSlide && seed === DEFAULT_SHUFFLE_SEED ? getOptionLetters(question, lesson) : null
   return (
     <div className="question-options">
-      {getOptionOrder(question, lesson, use(ShuffleSeedContext)).map((i) => {
+      {getOptionOrder(question, lesson, seed).map((i) => {
         const isSolution = isAnswerRevealed && i === rightIndex
         const isCorrect = isSolution && !isPrediction
         const isOutcome = isSolution && isPrediction
@@ -146,6 +152,7 @@ function ChoiceOptions({ question }: { question: Question & { kind: 'choice' } }
             {isCorrect && <Check role="img" aria-label={t('Correct answer:')} />}
             {isOutcome && <ArrowRight role="img" aria-label={t('Answer:')} />}
             {isWrong && <X role="img" aria-label={t('Incorrect answer:')} />}
+            <OptionLetter letter={letters?.get(i)} />
             {options[i]?.text}
           </button>
         )
