@@ -116,6 +116,7 @@ test('the speaker’s slide and answer follow the names, and the timer keeps run
       position: { at: millis(0), skip: null },
       playback: 'pausedBySlide',
       debuggerTab: null,
+      page: { text: 0, caption: 0 },
       why: null,
       lessonState: { ...getLessonStore(run).getState(), lesson, index: 0 },
       nextLabel: 'Next',
