@@ -71,6 +71,25 @@ test('a reload finds the address that was waiting', async () => {
   expect(location.hash).toBe('#/board/last')
 })
 
+test.for([
+  ['reload', '#/board/last', 'mine'],
+  ['navigate', '#/board/old', null],
+] as const)(
+  'a page that a %s opens at an earlier address, without a state, shows %s',
+  async ([type, hash, id]) => {
+    navigation.writeBrowserHistoryEntry('replace', 'mine', '#/board/old')
+    holdKey()
+    vi.advanceTimersByTime(600)
+    dispatchEvent(new PageTransitionEvent('pagehide'))
+    // Chromium does this if that write came after the reload had begun.
+    history.replaceState(null, '', '#/board/old')
+    vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type } as PerformanceNavigationTiming])
+    await loadPage()
+    expect([location.hash, navigation.getHistoryEntryScenarioId()]).toEqual([hash, id])
+    expect(sessionStorage).toHaveLength(0)
+  },
+)
+
 test('a waiting address stays with its own entry through Back and Forward', async () => {
   holdKey()
   await go(-1)

@@ -5,6 +5,9 @@ import { declareStored } from './stored-value.ts'
 //
 // What waits is kept in sessionStorage, under the `stamp` that each write leaves in an entry's state. It therefore
 // applies only to its own entry, and still does when a reload or Forward returns there.
+//
+// If a write comes just as a reload begins, Chromium loads the address from before it, without any state. So a page
+// also hands its last entry to the one that reloads it.
 
 /** An entry of the browser's history. */
 export interface HistoryEntry {
@@ -27,8 +30,6 @@ const unwritten = declareStored({
 let restedAt = 0
 /** Set while a write waits. */
 let timer: ReturnType<typeof setTimeout> | undefined
-/** The key of what was written last. It is kept for a while, because a reload that is under way loads the old entry. */
-let writtenKey: string | undefined
 /** The key of what waits for an entry that has no stamp. Only its address identifies it, so leaving it drops that. */
 let unstampedKey: string | undefined
 
@@ -39,6 +40,18 @@ const readUnwritten = () => unwritten.get(getKey())
 
 const listEntries = (): readonly HistoryEntry[] =>
   readUnwritten() ?? [{ href: location.href, state: globalThis.history?.state }]
+
+/** The key of the entries with which the previous page ended. */
+const LAST_KEY = 'last'
+
+// This precedes any reading of the address. Frames are left out, because they share sessionStorage.
+if (globalThis.window !== undefined && window.parent === window.self) {
+  const last = unwritten.get(LAST_KEY)
+  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[]
+  unwritten.remove(LAST_KEY)
+  if (last !== null && load?.type === 'reload') writeLater(last)
+  addEventListener('pagehide', ({ persisted }) => persisted || unwritten.set(listEntries(), LAST_KEY))
+}
 
 /** Returns the current entry, with every write so far. Use it instead of `location.hash` and `history.state`. */
 export const readEntry = (): HistoryEntry => listEntries().at(-1) as HistoryEntry
@@ -102,14 +115,11 @@ export function noteArrival(): void {
 function write(entries: readonly HistoryEntry[]): boolean {
   for (const [i, entry] of entries.entries()) {
     const key = getKey()
-    const isStamped = getStamp() !== undefined
     if (!tryWrite(i === 0 ? 'replaceState' : 'pushState', entry)) {
       writeLater(entries.slice(Math.max(0, i - 1)))
       return false
     }
-    if (writtenKey !== undefined) unwritten.remove(writtenKey)
-    if (!isStamped) unwritten.remove(key)
-    writtenKey = isStamped && i === 0 ? key : undefined
+    unwritten.remove(key)
   }
   return true
 }
