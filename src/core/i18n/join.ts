@@ -7,8 +7,11 @@ import { activeCatalog, t } from './translate.ts'
 const listFormats = new Map<string, Intl.ListFormat>()
 /** A boundary between a Chinese character and a Latin letter or digit. */
 const SCRIPT_BOUNDARY = /(?<=\p{Script=Han})(?=[A-Za-z\d])|(?<=[A-Za-z\d])(?=\p{Script=Han})/gu
-/** A space between two Chinese characters. A curly quotation mark may stand on either side of the space. */
-const SPACE_WITHIN_CHINESE = /(?<=\p{Script=Han}”?) (?=“?\p{Script=Han})/gu
+/**
+ * A space between two Chinese characters, where a curly quotation mark may stand on either side of it, or after a
+ * full-width parenthesis.
+ */
+const SPACE_WITHIN_CHINESE = /(?<=\p{Script=Han}”?) (?=“?\p{Script=Han})|(?<=）) /gu
 /**
  * Full-width punctuation at the end of a text, perhaps followed by the `**` that closes bold markup. Such a character
  * is drawn with space after it, so none has to be added.

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import { formatList, joinSentences } from './join.ts'
+import { formatList, joinSentences, removeSpacesWithinChinese } from './join.ts'
 import { activateCatalog, messageKey, SOURCE_CATALOG, t, tInContext, tParts } from './translate.ts'
 
 const ENTRIES = '{count, plural, one {# entry} other {# entries}}'
@@ -53,4 +53,5 @@ test('lists and sentences are joined as the language requires', () => {
   expect(formatList(['S1', 'S2', 'S3'])).toBe('S1、S2 和 S3')
   expect(formatList(['选举', '日志'])).toBe('选举和日志')
   expect(joinSentences('一。', '**二。**', 'Three.', '四。')).toBe('一。**二。**Three. 四。')
+  expect(removeSpacesWithinChinese('x←1（索引 2） 到达 S1')).toBe('x←1（索引 2）到达 S1')
 })
