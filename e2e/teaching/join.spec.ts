@@ -18,10 +18,12 @@ import {
   press,
   readTimeMs,
   serverButton,
+  settled,
   stepPanel,
 } from '../support/app.ts'
 import { expectNoAxeViolations } from '../support/axe.ts'
 import { chooseLessonOption, saveLesson } from '../support/lessons.ts'
+import { choosePresentationTool, presentLesson } from '../support/presentation.ts'
 import { scanQrCode } from '../support/qr-code.ts'
 import { expect, test } from '../support/test.ts'
 
@@ -93,6 +95,30 @@ test('a phone joins a library scenario at its step, and an edited one at the sam
   await phone.goto(await readQrUrl(page))
   await expect(serverButton(phone, 1, 'crashed')).toBeVisible()
   await expect.poll(() => readTimeMs(phone)).toBe(300)
+})
+
+test('a phone takes an improvised run home, and gets the summary that the room saw', async ({
+  page,
+  newIsolatedPage,
+}) => {
+  await page.setViewportSize(PROJECTOR)
+  await presentLesson(page, 'figure-7', 4)
+  await click(page.getByRole('button', { name: 'Send a command' }))
+  await choosePresentationTool(page, 'Summary')
+  await expect(page.locator('.summary-panel').first()).toContainText('(a)')
+  const sentences = await page.locator('.summary :is(h3, p)').allTextContents()
+  await click(page.getByRole('button', { name: 'Show a QR code' }))
+  const url = await readQrUrl(page)
+  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(url)
+  const title = await page.locator('.qr-dialog-title').innerText()
+  expect(title).toContain(' · ')
+
+  const phone = await newIsolatedPage({ ...PHONE, viewport: { width: 390, height: 664 } })
+  await phone.goto(url)
+  await expect(dialogByTitle(phone, title).locator('.summary :is(h3, p)')).toHaveText(sentences)
+  await expect(phone.locator('.summary-panel').first()).toContainText('(a)')
+  await settled(phone)
+  await expect(phone.locator('.summary-warning')).toHaveCount(0)
 })
 
 test('a link too long for a readable QR code shows a warning and offers the original scenario', async ({

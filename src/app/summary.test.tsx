@@ -1,8 +1,9 @@
 // @module-tag slow
 
-import { screen } from '@testing-library/react'
+import { act, screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { encodeUrlFragment } from '#core/scenario/encoding/url-fragment.ts'
+import { decodeScenarioLink } from '#core/scenario/link.ts'
 import {
   buildPutCommand,
   clientRequest,
@@ -11,12 +12,13 @@ import {
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
 import type { Run } from '#engine/client/run/run.ts'
+import { getShownTarget } from '#features/qr-code/run-on-screen.ts'
 import { addIntervention } from '#services/actions/edit.ts'
 import { setPlaybackSpeed } from '#services/actions/playback.ts'
 import { canSummarize } from '#services/summary/open-summary.ts'
 import { findSummaryEnd } from '#services/summary/summary-end.ts'
-import { startComparison } from '#services/ui-state/ui-store.ts'
-import { getActiveViewRun } from '#ui/components/extensions/command-table.ts'
+import { startComparison, uiStore } from '#services/ui-state/ui-store.ts'
+import { executeUiCommand, getActiveViewRun } from '#ui/components/extensions/command-table.ts'
 import { clickButton, runCommand } from './testing/controls.ts'
 import {
   click,
@@ -122,11 +124,15 @@ S1 leads.
 - [ ] No
 `
 
-test('the clicker leads from a part to the summary, the slide and the next one, whose question withholds it', async () => {
+async function presentLecture(slideNumber: number): Promise<Run> {
   const id = (await encodeUrlFragment('m', new TextEncoder().encode(LECTURE))).slice(1)
-  await renderApp(`#/learn/${id}/1`)
+  await renderApp(`#/learn/${id}/${slideNumber}`)
   await press('p')
-  const run = getActiveViewRun() ?? expect.unreachable()
+  return getActiveViewRun() ?? expect.unreachable()
+}
+
+test('the clicker leads from a part to the summary, the slide and the next one, whose question withholds it', async () => {
+  const run = await presentLecture(1)
   await chooseFromMenu('Tools', 'Summary')
   await playFirstPart()
   expect(hasWayBack()).toBe(true)
@@ -138,4 +144,67 @@ test('the clicker leads from a part to the summary, the slide and the next one, 
   expect([readTexts('.slide-words .slide-option'), canSummarize(run)]).toEqual([['A. Yes', 'B. No'], false])
   await press('{PageDown}')
   expect(canSummarize(run)).toBe(true)
+})
+
+const readDialog = () => uiStore.getState().dialog
+
+/** Presses Q, and decodes the link beside the code. */
+async function readLinkToRun() {
+  await press('q')
+  const { value } = await screen.findByRole<HTMLInputElement>('textbox', { name: 'Link' })
+  return decodeScenarioLink(new URL(value).hash)
+}
+
+test('the QR code leads to the slide until the presenter acts on it, and then to that run’s summary', async () => {
+  const run = await presentLecture(1)
+  expect((await getShownTarget(run)).to).toMatch(/^#\/learn\//)
+  addIntervention(run, crashServer(1))
+  await playUntil(() => readMs(run) > 200)
+  const link = await readLinkToRun()
+  const { script } = run.state.getState().scenario
+  expect(link).toMatchObject({
+    opensSummary: true,
+    stateHash: expect.any(Number),
+    scenario: { name: 'Week 3 · Committed', script, view: { at: Math.floor(run.player.now) } },
+  })
+  await press('{Escape}')
+  expect(readDialog()).toBeNull()
+})
+
+test('a presented scenario’s code opens on the summary once it is changed', async () => {
+  const run = await renderScenario(TWO_LEADERS, 600)
+  await press('p')
+  expect(await getShownTarget(run)).not.toHaveProperty('isRunOnScreen')
+  addIntervention(run, crashServer(3))
+  await settled()
+  expect(await readLinkToRun()).toMatchObject({
+    opensSummary: true,
+    scenario: { script: run.state.getState().scenario.script },
+  })
+})
+
+test('the summary has a QR code, which returns to it however it is closed', async () => {
+  const run = await presentLecture(1)
+  await chooseFromMenu('Tools', 'Summary')
+  // The speaker window sends Next as a command.
+  const nextFromSpeaker = () => act(async () => executeUiCommand(run, 'presentation.next'))
+  for (const close of [
+    () => press('{Escape}'),
+    () => press('{PageDown}'),
+    () => press('q'),
+    nextFromSpeaker,
+  ]) {
+    expect(await readLinkToRun()).toMatchObject({ opensSummary: true, scenario: { view: { at: 200_000 } } })
+    await close()
+    expect(readDialog()).toBe('summary')
+  }
+  await press('{Escape}')
+  expect(readDialog()).toBeNull()
+})
+
+test('an open question says why it has no summary, and its QR code leads to none', async () => {
+  const run = await presentLecture(2)
+  await clickButton('Tools')
+  expect(screen.getByRole('menuitem', { name: /^Summary/ }).textContent).toMatch(/once the answer is shown/)
+  expect((await getShownTarget(run)).to).toMatch(/^#\/learn\//)
 })

@@ -2,6 +2,7 @@ import { ArrowLeft, ArrowRight, ChevronUp } from 'lucide-react'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t, tInContext } from '#core/i18n/translate.ts'
 import { startDetour } from '#services/lesson-player/detour.ts'
+import { isQuestionOpen } from '#services/lesson-player/questions.ts'
 import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { CommandButton } from '#ui/components/CommandButton.tsx'
@@ -138,6 +139,11 @@ function Navigation({ hasCluster }: Pick<Props, 'hasCluster'>) {
 }
 
 function ToolsMenu({ hasCluster }: Pick<Props, 'hasCluster'>) {
+  const run = useRun()
+  useLessonState(() => isQuestionOpen(run))
+  const whyNoSummary = useRunState(() =>
+    isQuestionOpen(run) ? t('Available once the answer is shown') : null,
+  )
   const trigger = (
     <Button variant="quiet">
       {t('Tools')}
@@ -148,7 +154,7 @@ function ToolsMenu({ hasCluster }: Pick<Props, 'hasCluster'>) {
     { kind: 'command', command: 'dialog.palette', label: t('Search for an answer…'), hotkey: SEARCH_HOTKEY },
     { kind: 'command', command: 'dialog.rules', label: t('Break a rule…'), showsShortcut: true },
     hasCluster && { kind: 'command', command: 'debugger.algorithm', showsShortcut: true },
-    hasCluster && { kind: 'command', command: 'dialog.summary' },
+    hasCluster && { kind: 'command', command: 'dialog.summary', detail: whyNoSummary },
     hasCluster && { kind: 'command', command: 'whatIf.start', label: t('What if…') },
     hasCluster && { kind: 'command', command: 'dialog.ask', showsShortcut: true },
     { kind: 'command', command: 'dialog.qrCode', label: t('Show a QR code'), showsShortcut: true },

@@ -3,24 +3,28 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } f
 import { t } from '#core/i18n/translate.ts'
 import { freezeTime } from '#services/actions/freeze-time.ts'
 import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
+import { getLessonStore } from '#services/lesson-player/lesson-state.ts'
 import { currentRoute, onNavigation } from '#services/routing/navigation.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
 import { createQrCode, type QrCode, rateProjectedCode } from '#services/sharing/qr.ts'
-import {
-  getQrCodeTargetForRoute,
-  type QrCodeFallback,
-  type QrCodePage,
-  type QrCodeTarget,
-} from '#services/sharing/qr-target.ts'
+import type { QrCodeFallback, QrCodePage } from '#services/sharing/qr-target.ts'
 import { downloadSharedScenario } from '#services/sharing/shared-files.ts'
-import { closeDialog, isPresenting, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
+import {
+  closeAllDialogs,
+  closeDialog,
+  isPresenting,
+  notifyChunkLoadError,
+} from '#services/ui-state/ui-store.ts'
 import { Button } from '#ui/components/Button.tsx'
 import { DialogCloseButton } from '#ui/components/DialogFrame.tsx'
 import { formatInteger } from '#ui/components/format.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
+import { CopyLinkButton } from '#ui/sharing/CopyLinkButton.tsx'
+import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { LocalLinkNotice, SpeakerNotesWarning } from '#ui/sharing/LocalLinkNotice.tsx'
 import { type LinkHeading, loadLinkHeading } from './link-heading.ts'
+import { getShownTarget, type ShownTarget } from './run-on-screen.ts'
 import './qr-code-dialog.css'
 
 /** Length of the longest URL that is also shown as text with its QR code. */
@@ -51,7 +55,7 @@ const FALLBACK_TEXTS: Readonly<Record<QrCodeFallback['kind'], { label: string; n
 const close = () => closeDialog()
 
 /**
- * Full-screen dialog with a QR code that links to the current page and position.
+ * Full-screen dialog with a QR code that links to the current page and position, or to a run that was improvised there.
  *
  * A link can contain a whole scenario or lesson, so its code may be too dense to scan from across a room. The dialog
  * then offers a fallback: a shorter link to something similar. If the lesson is published as a web page, the code leads
@@ -72,6 +76,7 @@ export function QrCodeDialog() {
   const worksOnlyOnThisComputer = isLocal && page === undefined
   // For people who type the URL in, a published page has one that names the slide by its number.
   const urlForTyping = page?.typedUrl
+  const opensRunOnScreen = target?.isRunOnScreen === true && chosenFallback === null
   const display: Display =
     target === null || worksOnlyOnThisComputer ? { kind: 'none' } : chooseDisplay(url, allowsDense)
   return (
@@ -89,6 +94,13 @@ export function QrCodeDialog() {
           <div className="qr-dialog-text">
             <Heading key={fragment} fragment={fragment} />
             {chosenFallback !== null && <p>{FALLBACK_TEXTS[chosenFallback.kind].note}</p>}
+            {opensRunOnScreen && (
+              <p>
+                {t(
+                  /* id: qrCodeOpensRun */ 'The link opens the run that you just saw, starting with its summary.',
+                )}
+              </p>
+            )}
             {page?.notice && <p>{page.notice}</p>}
             <Advice display={display} lacksImages={chosenFallback === null && target?.lacksImages === true} />
             <div className="qr-dialog-actions">
@@ -99,6 +111,11 @@ export function QrCodeDialog() {
                 onShowAnyway={() => setAllowsDense(true)}
               />
             </div>
+            {opensRunOnScreen && url !== null && (
+              <LinkField url={url} notice={null}>
+                <CopyLinkButton url={url} variant="plain" />
+              </LinkField>
+            )}
             {page !== undefined && <PresenterWarnings page={page} />}
             {/* The notice shows this message only if the link works on no other computer. */}
             {target !== null && page === undefined && (
@@ -155,24 +172,27 @@ function closeOnKey(event: KeyboardEvent): void {
 }
 
 /** Freezes time while mounted, and returns the link to the current position, or `null` while it is being built. */
-function useQrCodeTarget(): QrCodeTarget | null {
+function useQrCodeTarget(): ShownTarget | null {
   const run = useRun()
-  const [target, setTarget] = useState<QrCodeTarget | null>(null)
+  const [target, setTarget] = useState<ShownTarget | null>(null)
   useEffect(() => {
     const unfreeze = freezeTime(run)
     let isCanceled = false
-    getQrCodeTargetForRoute(run).then(
+    getShownTarget(run).then(
       (newTarget) => !isCanceled && setTarget(newTarget),
       () => {
         close()
         notifyChunkLoadError()
       },
     )
-    // The QR code would be stale on another page.
-    const unsubscribe = onNavigation(close)
+    // The QR code would be stale on another page, or on a slide that the speaker window has jumped to.
+    const unsubscribes = [
+      onNavigation(closeAllDialogs),
+      getLessonStore(run).subscribe(({ index }, before) => index !== before.index && closeAllDialogs()),
+    ]
     return () => {
       isCanceled = true
-      unsubscribe()
+      for (const unsubscribe of unsubscribes) unsubscribe()
       unfreeze()
     }
   }, [run])

@@ -1,7 +1,7 @@
 // The Share dialog. A link carries the whole scenario and the playback position in its URL fragment, so it can get too
 // long to send. The dialog therefore also offers a file and a standalone web page, among its other ways to share.
 
-import { Check, Copy, ImageIcon, MessageSquareText, QrCode } from 'lucide-react'
+import { ImageIcon, MessageSquareText, QrCode } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -10,25 +10,23 @@ import { trackWork } from '#engine/client/pending-work.ts'
 import type { Run } from '#engine/client/run/run.ts'
 import { waitForScenarioToExport } from '#engine/client/run/view-state.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
-import { formatScenarioTitle } from '#services/persistence/names.ts'
 import { getEnteredIntroduction, saveEnteredIntroduction } from '#services/persistence/open-scenario.ts'
 import type { LinkIntroductionDraft } from '#services/persistence/scenario-repository.ts'
 import { SIMULATOR_URL_FRAGMENT } from '#services/routing/routes.ts'
-import { copyLink } from '#services/sharing/copy-link.ts'
 import { findPageScenario } from '#services/sharing/page-scenario.ts'
 import { buildPublicUrl } from '#services/sharing/public-address.ts'
-import { encodeRunLink, getIntroductionDraft, NO_INTRODUCTION } from '#services/sharing/share.ts'
+import { encodeRunLink, getIntroductionDraft } from '#services/sharing/share.ts'
 import { downloadSharedScenario, hasStepNotes } from '#services/sharing/shared-files.ts'
-import { getSharedName } from '#services/sharing/shared-name.ts'
+import { getSharedTitle } from '#services/sharing/shared-title.ts'
 import { describeLeftOutActions } from '#services/sharing/waiting-notice.ts'
 import type { WebPageDocument } from '#services/sharing/web-page.ts'
-import { Button } from '#ui/components/Button.tsx'
 import { DialogFrame } from '#ui/components/DialogFrame.tsx'
 import { FeatureSlot } from '#ui/components/extensions/registry.ts'
 import { formatInteger } from '#ui/components/format.ts'
 import { useRun, useRunState } from '#ui/components/hooks/run-context.ts'
 import { useLinkReach } from '#ui/components/hooks/use-link-reach.ts'
 import { tRich } from '#ui/components/rich-message.ts'
+import { CopyLinkButton } from '#ui/sharing/CopyLinkButton.tsx'
 import { EmbedSection } from '#ui/sharing/EmbedSection.tsx'
 import { LinkField } from '#ui/sharing/LinkField.tsx'
 import { ShareDialogOption, ShareOption } from '#ui/sharing/ShareOption.tsx'
@@ -82,21 +80,17 @@ export function ShareDialog() {
       shape="small"
     >
       <LinkField url={url} detail={presentChoice}>
-        <CopyButton url={url} />
+        <CopyLinkButton url={url} />
       </LinkField>
       {isTooLong && <LongLinkWarning url={url} />}
       <LinkOpeningChoice
         opening={opening}
-        title={getSharedTitle(run, draft)}
+        title={getSharedTitle(run, draft.title)}
         note={draft.note}
         onChange={(chosen) => changeDraft({ ...draft, opening: chosen })}
       />
       <ShareOption icon={MessageSquareText} title={t('Add a title or note')} isPreferred={startsWithText}>
-        <LinkIntroductionFields
-          draft={draft}
-          defaultTitle={getSharedTitle(run, NO_INTRODUCTION)}
-          onChange={changeDraft}
-        />
+        <LinkIntroductionFields draft={draft} defaultTitle={getSharedTitle(run)} onChange={changeDraft} />
       </ShareOption>
       {hasStepNotes(scenario) && <SpeakerNotesChoice isChecked={includesNotes} onChange={setIncludesNotes} />}
       <WebPageSection
@@ -111,7 +105,7 @@ export function ShareDialog() {
           includesNotes={includesNotes}
         />
       )}
-      <EmbedSection source={{ fragment: fragment ?? '' }} title={getSharedTitle(run, draft)} />
+      <EmbedSection source={{ fragment: fragment ?? '' }} title={getSharedTitle(run, draft.title)} />
       <ShareDialogOption icon={QrCode} title={t('QR code')} command="dialog.qrCode" />
       <ShareDialogOption icon={ImageIcon} title={t('Image or video')} command="dialog.export" />
     </DialogFrame>
@@ -130,37 +124,13 @@ async function findLinkFragment(run: Run, draft: LinkIntroductionDraft): Promise
     : encodeRunLink(run, draft)
 }
 
-function getSharedTitle(run: Run, draft: LinkIntroductionDraft): string {
-  const name = getSharedName(run)
-  return draft.title.trim() || (name === '' ? t('A Raft cluster') : formatScenarioTitle(name))
-}
-
 /** Resolves to the contents of a standalone web page that opens this scenario. */
 async function createScenarioPage(run: Run, draft: LinkIntroductionDraft): Promise<WebPageDocument> {
   return {
-    title: getSharedTitle(run, draft),
+    title: getSharedTitle(run, draft.title),
     fragment: await encodeRunLink(run, draft),
     lessons: [],
   }
-}
-
-function CopyButton({ url }: { url: string | undefined }) {
-  const [copiedUrl, setCopiedUrl] = useState<string | null>(null)
-  const isCopied = url === copiedUrl
-  const fits = fitsShareUrlLimit(url ?? '')
-  const copy = async () => {
-    if (url !== undefined && (await copyLink(url))) setCopiedUrl(url)
-  }
-  const getLabel = () => {
-    if (isCopied) return t('Copied')
-    return fits ? t('Copy link') : t('Copy anyway')
-  }
-  return (
-    <Button variant={fits ? 'primary' : 'plain'} disabled={url === undefined} onClick={() => void copy()}>
-      {isCopied ? <Check aria-hidden="true" /> : <Copy aria-hidden="true" />}
-      {getLabel()}
-    </Button>
-  )
 }
 
 function LongLinkWarning({ url }: { url: string }) {

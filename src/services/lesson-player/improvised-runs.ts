@@ -76,8 +76,8 @@ function toRecord(run: Run, { id, name }: Pick<SavedScenario, 'id' | 'name'>): S
   }
 }
 
-/** The lecture's title gets at most half of the name, unless the slide's leaves it more. */
-function nameAfterSlide(run: Run): string {
+/** Names a run after its lecture and slide. The lecture gets at most half of the name, unless the slide leaves it more. */
+export function nameAfterSlide(run: Run): string {
   const state = getLessonStore(run).getState()
   const step = getCurrentStep(state)
   const slide = step === undefined ? '' : getStepLabel(step)

@@ -9,7 +9,7 @@ import { goBack, pushEntry, readEntry, replaceEntry } from '../storage/history-e
 import { declareStored } from '../storage/stored-value.ts'
 import {
   activeComparison,
-  closeDialog,
+  closeAllDialogs,
   type DialogId,
   isPresenting,
   isSideDialog,
@@ -184,7 +184,7 @@ function showOverlay(overlay: string | undefined): void {
   isAwaitingComparison = overlay === 'comparison' && activeComparison() === null
   const dialog = REOPENED_DIALOGS.find((id) => id === overlay)
   if (dialog !== undefined) openDialog(dialog)
-  else if (getCoveringDialog() !== undefined) closeDialog()
+  else if (getCoveringDialog() !== undefined) closeAllDialogs()
   if (overlay === 'presentation' && hasPresentMode(currentRoute())) startPresenting()
   else if (isPresenting()) stopPresenting()
 }

@@ -108,6 +108,8 @@ export interface UiState {
   readonly panelBeforeDetails: SidePanelId
   readonly stateTab: StateTabId
   readonly dialog: DialogId
+  /** The dialog that returns when the open one is closed. Only the summary does, after its QR code. */
+  readonly dialogBelow: DialogId
   /** The setting that the open settings dialog should scroll to and focus. */
   readonly focusedSetting: SettingKey | null
   readonly toast: ToastMessage | null
@@ -120,6 +122,7 @@ const store = createErrorIsolatingStore<UiState>({
   panelBeforeDetails: 'algorithm',
   stateTab: 'variables',
   dialog: null,
+  dialogBelow: null,
   focusedSetting: null,
   toast: null,
 })
@@ -161,7 +164,7 @@ const allowsDialog = ({ comparison }: UiMode, dialog: DialogId): boolean =>
 function changeMode(change: Partial<UiMode>): void {
   const { mode: previous, dialog } = store.getState()
   const mode = { ...previous, ...change }
-  store.setState({ mode, dialog: allowsDialog(mode, dialog) ? dialog : null })
+  store.setState({ mode, ...(!allowsDialog(mode, dialog) && { dialog: null, dialogBelow: null }) })
 }
 
 /** Enters presentation mode. An active comparison continues. */
@@ -189,7 +192,10 @@ export const endComparison = (): void => changeMode({ comparison: null })
 
 /** Opens a dialog in place of the current one. Shows a toast instead if an active comparison forbids it. */
 export function openDialog(dialog: DialogId, focusedSetting: SettingKey | null = null): void {
-  if (canOpenDialog(dialog)) store.setState({ dialog, focusedSetting })
+  const { dialog: current, dialogBelow } = store.getState()
+  const coversSummary = dialog === 'qrCode' && (dialogBelow ?? current) === 'summary'
+  if (canOpenDialog(dialog))
+    store.setState({ dialog, dialogBelow: coversSummary ? 'summary' : null, focusedSetting })
   else notifyComparisonOpen()
 }
 
@@ -207,7 +213,11 @@ export const isSideDialog = (dialog: DialogId): boolean =>
   SIDE_DIALOGS.includes(dialog) || (dialog === 'ask' && isPresenting())
 
 /** Closes the open dialog, if any. */
-export const closeDialog = (): void => store.setState({ dialog: null })
+export const closeDialog = (): void =>
+  store.setState({ dialog: store.getState().dialogBelow, dialogBelow: null })
+
+/** Closes the open dialog, and any that would return. */
+export const closeAllDialogs = (): void => openDialog(null)
 
 /** Selects a tab of the side panel. */
 export function selectSidePanelTab(panel: SidePanelId): void {

@@ -1,4 +1,4 @@
-import { ImageIcon, Play } from 'lucide-react'
+import { ImageIcon, Play, QrCode } from 'lucide-react'
 import { useEffect } from 'react'
 import { useStore } from 'zustand'
 import { useShallow } from 'zustand/react/shallow'
@@ -12,6 +12,7 @@ import { findSummaryEnd, rememberSummary } from '#services/summary/summary-end.t
 import { getSummaryHeading } from '#services/summary/summary-heading.ts'
 import { closeDialog, isPresenting, useUiState } from '#services/ui-state/ui-store.ts'
 import { Button } from '../components/Button.tsx'
+import { CommandButton } from '../components/CommandButton.tsx'
 import { DialogFrame } from '../components/DialogFrame.tsx'
 import { useMediaQuery } from '../components/hooks/browser.ts'
 import { useRun, useRunState } from '../components/hooks/run-context.ts'
@@ -43,7 +44,7 @@ function SummaryPage() {
   const end = useRunState(useShallow(() => findSummaryEnd(run)))
   const { summary, progress } = useSummary(run, end)
   useEffect(() => rememberSummary(run, end), [run, end])
-  usePagingKeys()
+  usePagingKeys(run)
   // A link's title may arrive after its summary has opened.
   useStore(getLinkIntroductionStore(run))
   const { title, note } = getSummaryHeading(run)
@@ -108,6 +109,11 @@ function Actions({ summary: { panels }, isOnSlide }: { summary: RunSummary; isOn
         <Button variant="quiet" className="summary-export" onClick={openSummaryExport}>
           <ImageIcon aria-hidden="true" /> {t('Save as image…')}
         </Button>
+      )}
+      {isOnSlide && (
+        <CommandButton command="dialog.qrCode" variant="quiet" className="summary-export">
+          <QrCode aria-hidden="true" /> {t('Show a QR code')}
+        </CommandButton>
       )}
       {whole && !isOnSlide && !isEmbedded() && (
         <Button variant="quiet" onClick={() => playFromStart(run, whole, 'step')}>

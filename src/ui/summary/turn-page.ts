@@ -1,7 +1,10 @@
 // A presenter with a clicker cannot scroll or press Escape, so Next and Back page through the summary and then close it.
 
 import { useEffect } from 'react'
+import type { Run } from '#engine/client/run/run.ts'
+import { shortcutFromKeyEvent } from '#services/commands/keys.ts'
 import { closeDialog, isPresenting, isScreenBlank } from '#services/ui-state/ui-store.ts'
+import { executeShortcut } from '../components/extensions/command-table.ts'
 import { isButtonActivationKey } from '../components/keyboard/use-keyboard-commands.ts'
 import { measurePageTurn } from '../components/scroll-by-page.ts'
 
@@ -26,13 +29,15 @@ const KEY_DIRECTIONS: Readonly<Record<string, 1 | -1>> = {
   ArrowLeft: -1,
 }
 
-/** In present mode, makes the keys that otherwise change slides turn the summary's pages. */
-export function usePagingKeys(): void {
+/** In present mode, makes the keys that otherwise change slides turn the summary's pages. Q still shows a QR code. */
+export function usePagingKeys(run: Run): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const direction = KEY_DIRECTIONS[event.key]
       const isForOthers = event.altKey || event.metaKey || isButtonActivationKey(event) || isScreenBlank()
-      if (direction === undefined || !isPresenting() || isForOthers || event.defaultPrevented) return
+      if (!isPresenting() || isForOthers || event.defaultPrevented) return
+      if (shortcutFromKeyEvent(event) === 'q' && executeShortcut(run, 'q')) event.preventDefault()
+      if (direction === undefined) return
       event.preventDefault()
       // The press that closes the summary must not reach the slide as well.
       event.stopImmediatePropagation()
@@ -40,5 +45,5 @@ export function usePagingKeys(): void {
     }
     addEventListener('keydown', onKeyDown, true)
     return () => removeEventListener('keydown', onKeyDown, true)
-  }, [])
+  }, [run])
 }

@@ -33,7 +33,7 @@ import { hasUnrevealedAnswer, revealAnswerOrAdvance } from '#services/lesson-pla
 import { leaveTitleSlide, returnToTitleSlide } from '#services/lesson-player/title-slide.ts'
 import { setSelection } from '#services/selection/selection.ts'
 import { isAwayFromSummary, openSummary } from '#services/summary/open-summary.ts'
-import { activeComparison, uiStore } from '#services/ui-state/ui-store.ts'
+import { activeComparison, closeDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import { useLessonState } from '#ui/components/hooks/use-lesson-state.ts'
 import { getNextLabel } from '#ui/lesson/navigation/StepNavigation.tsx'
 import { findAdjacentPage, LAST_PAGE, type SlidePage, showSlidePage } from '#ui/lesson/slide/slide-pages.ts'
@@ -78,9 +78,10 @@ function goToPreviousSlide(run: Run): void {
   else stepLessonOrPlayback(run, -1)
 }
 
-/** Turns a page of the open summary, or returns to it from one of its parts. Returns false elsewhere. */
+/** Turns a page of the open summary, returns to it from one of its parts, or closes a QR code. Returns false elsewhere. */
 function moveInSummary(run: Run, direction: 1 | -1): boolean {
-  if (isSummaryOpen()) turnSummaryPage(direction)
+  if (uiStore.getState().dialog === 'qrCode') closeDialog()
+  else if (isSummaryOpen()) turnSummaryPage(direction)
   else if (isAwayFromSummary(run)) openSummary(run)
   else return false
   return true
@@ -178,7 +179,7 @@ function nextShowsCurrentStep(run: Run, state: LessonState): boolean {
 /** Returns what `advancePresentation` will do, as the label of its button. */
 export function getPresentationNextLabel(run: Run): string {
   const state = getLessonStore(run).getState()
-  if (isSummaryOpen()) return t('Continue')
+  if (isSummaryOpen() || uiStore.getState().dialog === 'qrCode') return t('Continue')
   if (isAwayFromSummary(run)) return t('Back to the summary')
   if (activeComparison() !== null) return t('Back to the lecture')
   if (state.isAtTitle) return t('Start')
