@@ -170,8 +170,8 @@ They only grow.
   const speaker = await presentWithSpeakerWindow(page)
   await expect(speaker.locator('.speaker-slide [data-close-up=roles]')).toBeVisible()
   await expect(stepPanel(speaker)).toHaveText((await stepPanel(page).textContent()) ?? '')
-  await button(speaker, /^Two$/).click()
-  await expect(button(page, /^Two$/)).toHaveAttribute('aria-pressed', 'true')
+  await button(speaker, /^B\. Two$/).click()
+  await expect(button(page, /^B\. Two$/)).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('the speaker window shows the logs, and its commands act on the audience window', async ({ page }) => {

@@ -7,6 +7,7 @@ import type { Run } from '#engine/client/run/run.ts'
 import { RunContext, useRun } from '#ui/components/hooks/run-context.ts'
 import { Slide } from '#ui/lesson/slide/Slide.tsx'
 import { listOverflowingTexts } from '#ui/lesson/slide/slide-pages.ts'
+import './lesson-editor.css'
 
 /** How long typing must pause before the slide is measured again. */
 const MEASURE_DELAY_MS = 300
