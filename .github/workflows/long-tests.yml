@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [properties, edits, liveness, linearizability, ask, blame, search, log-board, episodes, schedule, traces, mutants, snippets, build-raft, editor, content, logs, variables, captions, completeness, stepping, stages, rests, verdicts, screens]
+        part: [properties, edits, liveness, linearizability, ask, blame, search, log-board, episodes, schedule, traces, mutants, snippets, build-raft, editor, content, logs, variables, captions, completeness, stepping, stages, rests, verdicts, slide-actions, screens]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

@@ -279,6 +279,14 @@ test('a comparison is headed by its question and then by its explanation', async
   expect(readTitle()).toBe('Last')
 })
 
+test('a command brings the logs to a question’s comparison', async () => {
+  await present('> whatIf: crash S2\n> until: 600 ms\n\n### What if S2 crashes?\n\nNothing changes.')
+  await press('{PageDown}')
+  expect(document.querySelectorAll('.what-if .logs')).toHaveLength(0)
+  await clickButton('Send a command')
+  await playUntil(() => document.querySelectorAll('.what-if .logs').length === 2)
+})
+
 test.for([
   ['the logs alone', '> at: 200 ms\n> focus: [logs]\n> omit: [ring, terms]'],
   ['a close-up', '> at: 200 ms\n> focus: [variables]'],

@@ -30,6 +30,7 @@ export const LONG_TEST_PARTS = [
   'stages',
   'rests',
   'verdicts',
+  'slide-actions',
 ]
 
 /** One more part, which runs the Chromium tests that are tagged `@long` with all of their cases. */

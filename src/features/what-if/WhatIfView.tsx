@@ -5,6 +5,7 @@
 
 import { ChartGantt, ChevronRight, Pause, Play, Undo2, X } from 'lucide-react'
 import { type PropsWithChildren, useEffect, useState } from 'react'
+import { useStore } from 'zustand'
 import { splitOffTitle } from '#content/narration/split-off-title.ts'
 import { joinSentences } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
@@ -55,7 +56,12 @@ import {
   useRunDifferences,
   useStartRunComparison,
 } from './hooks.ts'
-import { cancelRunComparison, findNextDifference, goToNextDifference } from './state/actions.ts'
+import {
+  cancelRunComparison,
+  findNextDifference,
+  goToNextDifference,
+  hasOwnChanges,
+} from './state/actions.ts'
 import { isComparisonOver, type RunComparison } from './state/comparison.ts'
 import { copyComparisonLink } from './state/comparison-link.ts'
 import '#ui/controls/playback/playback-bar.css'
@@ -111,9 +117,10 @@ function ComparisonLayout({ onExplore, isHomework = false }: Omit<Props, 'whatIf
   const fitsLogsAndTimeline = useMediaQuery('(min-width: 901px) and (min-height: 860px)') && !presenting
   const [prefersTimeline, setPrefersTimeline] = useState(false)
   const stepShowsLogs = useCurrentStep()?.shows.includes('logs') ?? false
-  const needsLogs = [useNeedsLogs(comparison.original, true), useNeedsLogs(comparison.variant, true)]
-  // A presented question leaves the space to the rings, unless its slide shows the logs or entries matter.
-  const wantsLogs = question === null || stepShowsLogs || needsLogs.includes(true)
+  const hasPresenterActed = useStore(comparison.variant.state, () => hasOwnChanges(comparison.variant))
+  const needsLogs = useNeedsLogs(comparison.variant, hasPresenterActed)
+  // A presented question leaves the space to the rings and their small logs, unless its slide or an action needs more.
+  const wantsLogs = question === null || stepShowsLogs || needsLogs
   const shows = chooseHistoryViews({ fitsLogsAndTimeline, prefersTimeline, wantsLogs })
   return (
     <div

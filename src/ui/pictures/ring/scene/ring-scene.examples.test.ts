@@ -25,7 +25,7 @@ import { listMarkedFacts } from './recent-facts.ts'
 import { buildRingScene, type RingOptions } from './ring-scene.ts'
 import { findCrown, listServerLabelSources, listTimers } from './servers.ts'
 import { getShownCount } from './shown-count.ts'
-import { findOpenVote, listStatusLabels } from './statuses.ts'
+import { findOpenVote, hasLogTail, listStatusLabels } from './statuses.ts'
 
 const afterElection = (ms: number, ...steps: Step[]) => playTo(ms, shortRun({}, ELECT_S1, ...steps))
 const draw = (moment: ReturnType<typeof playTo>, options: Partial<RingOptions> = {}) =>
@@ -163,4 +163,19 @@ test('a forced timeout has no card if a lesson scripted it, or after a crash', (
   expect(draw(afterElection(2)).decisions).toHaveLength(1)
   expect(draw(afterElection(2), { isScriptedTimeout: () => true }).decisions).toEqual([])
   expect(draw(afterElection(1, [1, crash(3)])).decisions).toEqual([])
+})
+
+test.for<[string, Partial<RingOptions>, servers: number, logs: number]>([
+  ['a slide', { width: 1216, height: 490, minFontSize: 20 }, 5, 5],
+  ['half of a slide', { width: 500, height: 490, minFontSize: 20 }, 5, 5],
+  ['a phone', { width: 390, height: 440 }, 9, 9],
+  ['a thumbnail', { width: 200, height: 150 }, 9, 0],
+])('on %s, every server has its log beside it, or none has', ([, pane, servers, expected]) => {
+  const commands = Array.from({ length: 7 }, () => put())
+  const moment = playTo(
+    125,
+    shortRun({ servers }, ELECT_S1, [40, ...commands], [100, crash(3)], [120, timeOut(4)]),
+  )
+  const statuses = draw(moment, { ...pane, showsLogs: true }).servers.map(({ status }) => status?.label)
+  expect(statuses.filter(hasLogTail)).toHaveLength(expected)
 })
