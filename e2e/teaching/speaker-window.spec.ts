@@ -433,3 +433,17 @@ test('the speaker’s arrows move by single events while the projector shows the
   await speaker.keyboard.press('ArrowLeft')
   await expect.poll(readTime).toBe(oneEventEarlier)
 })
+
+test('the speaker’s search and “See it fail” play their detours on the projector', async ({ page }) => {
+  await openApp(page, `#/learn/${LESSON}/1`)
+  const speaker = await presentWithSpeakerWindow(page)
+  await button(speaker, 'Search').click()
+  await speaker.getByRole('combobox').fill('could there ever be two leaders at once')
+  await speaker.getByRole('option', { name: /Two leaders have different terms/ }).click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Can there be two leaders?')
+  await speaker.keyboard.press('r')
+  await button(speaker, 'See it fail').first().click()
+  await expect(page.locator('.slide-heading')).toContainText('The bug')
+  await button(speaker, 'Back to the lecture').click()
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Week 3')
+})

@@ -1,10 +1,11 @@
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { CounterexampleScenario } from '#content/counterexample/counterexample-scenario.ts'
 import { micros, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
+import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   getViolationSearchStore,
@@ -169,6 +170,19 @@ describe('counterexample search', () => {
     expect(uiStore.getState().dialog).toBeNull()
     expect(firstStepText()).toContain('Minimized from 12 to 12 interventions.')
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
+  })
+
+  test('in a lecture, shows the counterexample as a detour, and leaves the slide’s run alone', () => {
+    const showDetour = vi.fn()
+    presentedLessonStore.setState({ sections: [], stepNumber: 3, goToStep: vi.fn(), showDetour })
+    onTestFinished(() => presentedLessonStore.setState(null))
+    const { scenario } = run.state.getState()
+    stubCoreCount(2)
+    startViolationSearch(run, 'best')
+    worker(0).respond({ kind: 'found', scenario: 4, size: 5 })
+    worker(0).respond({ kind: 'shrunk', found, size: 5, link: null })
+    expect(showDetour).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ title: 'Two leaders' }), 1)
+    expect(run.state.getState().scenario).toBe(scenario)
   })
 
   test('opens the counterexample at time 0, with its steps and its link in the URL', () => {
