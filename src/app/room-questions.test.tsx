@@ -4,6 +4,7 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
+import { getActiveViewRun } from '#ui/components/extensions/command-table.ts'
 import { clickButton } from './testing/controls.ts'
 import { click, playUntil, press, renderApp, settled } from './testing/render-app.tsx'
 import { chooseFromMenu, readTexts } from './testing/simulator.ts'
@@ -27,7 +28,10 @@ test('a question plays a run as a detour, even one that a later slide has, and E
   const before = await presentSlide('two-leaders', 1)
   await chooseFromMenu('Tools', /^Search for an answer/)
   await type('combobox', 'so what if S1 gets cut off from everyone but still thinks its the leader')
+  const slideRun = getActiveViewRun()
+  expect(slideRun?.state.getState().isFrozen).toBe(true)
   await click(screen.getAllByRole('option')[0] as HTMLElement)
+  expect(slideRun?.state.getState().isFrozen).toBe(false)
   expect(isPlaying()).toBe(true)
   await playUntil(() => !isPlaying())
   expect(readTexts('.slide-heading')).toEqual(['Two leaders have different terms'])

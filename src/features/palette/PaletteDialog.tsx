@@ -6,6 +6,7 @@ import { limitQuery } from '#content/search/typed-query.ts'
 import { ellipsize } from '#core/base/ellipsize.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
+import { freezeTime } from '#services/actions/freeze-time.ts'
 import { type PresentedLesson, presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { type PastedLink, parsePastedLink } from '#services/routing/pasted-link.ts'
@@ -35,6 +36,9 @@ export function PaletteDialog() {
   // Read the lesson that is being presented only once, so that the results do not change when the slide does.
   const [presented] = useState(presentedLessonStore.getState)
   const { results, link, languageNotice, findBestLessonMatch } = usePaletteSearch(query, presented)
+  const viewRun = getActiveViewRun()
+  // In a presentation, the palette covers the slide, and the room would miss what happens there.
+  useEffect(() => (presented === null || !viewRun ? undefined : freezeTime(viewRun)), [presented, viewRun])
   // Hundreds of results are slow to render. Those out of sight follow in a render that typing can interrupt.
   const hasAllResults = useDeferredValue<typeof results | null>(results, null) === results
   const choose = (item: PaletteItem) => {
