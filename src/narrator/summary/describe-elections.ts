@@ -51,7 +51,7 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
     return { heading: { id: 'spansTerms', firstTerm, lastTerm: term }, term: null, election: null }
   const showsVotes = victories.length > 0 && isOfElections(account)
   return {
-    heading: { id: 'leads', server, term, isContinued: !victories.includes(latest as Victory) },
+    heading: { id: 'leads', server, term },
     term,
     election: showsVotes ? listVotes(term) : null,
   }

@@ -1,7 +1,8 @@
 // How far each entry got in a part of a run, and what was committed or erased.
 
 import { bisectRight, greatest, groups, max, sort } from 'd3-array'
-import { findLeaderHost, isLeaderHost } from '#analysis/queries/world.ts'
+import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
+import { findLeaderHost } from '#analysis/queries/world.ts'
 import { logIndex, MANUAL_CLIENT_ID, type ServerId, type Term } from '#core/base/ids.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { hasQuorum, listLearners } from '#core/raft/model/configuration.ts'
@@ -79,8 +80,9 @@ function describeUncommitted(view: PartView, added: readonly LogChange[]): Line[
       return { id: 'reachesMajority', isHeld } as const
     }
     if (author === null) return { id: 'uncommitted' } as const
-    const isUnderWay =
-      view.isLast && view.world.hosts.some((host) => host.id === author && isLeaderHost(host))
+    const isUnderWay = runningLeaders(view.cluster.servers).some(
+      (server) => server.id === author && (view.isLast || canServerReachQuorum(view.cluster, server)),
+    )
     return {
       id: 'reachesMinority',
       server: author,

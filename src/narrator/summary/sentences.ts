@@ -119,13 +119,9 @@ const nameCommands = ({ commands }: Commands) => ({
 })
 
 const HEADINGS = {
-  /** It has the highest term of all that lead at some time in the part. With `isContinued`, it won before the part. */
-  leads: (values: Server & InTerm & { readonly isContinued: boolean }) => {
-    const names = { ...nameServer(values), term: values.term }
-    return values.isContinued
-      ? tSentence('{server} still leads term {term}', names)
-      : tSentence('{server} leads term {term}', names)
-  },
+  /** It has the highest term of all that lead at some time in the part. */
+  leads: (values: Server & InTerm) =>
+    tSentence('{server} leads term {term}', { ...nameServer(values), term: values.term }),
   /** The lowest and the highest term that has a leader at some time in a merged part. */
   spansTerms: (values: { readonly firstTerm: Term; readonly lastTerm: Term }) =>
     tSentence('Terms {firstTerm} to {lastTerm}', { firstTerm: values.firstTerm, lastTerm: values.lastTerm }),
@@ -245,7 +241,7 @@ const WRITES = {
    */
   reachesMinority: (values: Server & Servers & Entries & { readonly isUnderWay: boolean }) => {
     const names = { ...nameServer(values), ...nameServers(values), ...nameEntries(values) }
-    // With `isUnderWay`, the summary ends here, and that server still leads.
+    // With `isUnderWay`, that server still leads, and either can reach a majority or the summary ends here.
     return values.isUnderWay
       ? tSentence(
           'So far, {server}’s {entries} {length, plural, one {has} other {have}} reached {count, plural, =0 {no follower} other {only {servers}}}.',

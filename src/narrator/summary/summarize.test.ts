@@ -3,6 +3,7 @@
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
+import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
 import { formatSummaryText, SENTENCES, type SummaryClaim } from './sentences.ts'
 import type { RunSummary, SummaryPanel } from './summary.ts'
 import { listClaims, listSummaryProblems, type RunToSummarize, summarize } from './testing/check-summary.ts'
@@ -15,7 +16,7 @@ test('the panels of Figure 8 follow its five leaders', async () => {
   const run = await loadLinkedRun('figure-8-directed')
   expect(listProblems(run)).toEqual([])
   expect(summarize(run).panels.map(({ heading }) => heading)).toEqual(
-    [3, 1, 5, 1, 5].map((server, i) => ({ id: 'leads', server, term: i + 1, isContinued: false })),
+    [3, 1, 5, 1, 5].map((server, i) => ({ id: 'leads', server, term: i + 1 })),
   )
 })
 
@@ -40,6 +41,12 @@ test('an outgoing leader’s commit is told as its own, and no refusal names an 
     servers: [2, 5],
     entry: null,
   })
+})
+
+test('a write that is on its way to a majority when a part ends has not failed to reach it', () => {
+  const run = endRunAt(shortRun({}, ELECT_S1, [40, crash(3)], [50, put()], [61, restart(3)]))
+  const claims = listClaims(summarize(run)).filter(({ id }) => id === 'reachesMinority')
+  expect(claims).toMatchObject([{ servers: [], isUnderWay: true }])
 })
 
 test('the oracles reject a summary that has been tampered with', async () => {

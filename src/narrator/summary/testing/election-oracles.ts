@@ -10,11 +10,10 @@ type Victory = { readonly server: ServerId; readonly term: number }
 
 /** The oracles for headings, and for sentences about elections and stepping down. */
 export const ELECTION_ORACLES = {
-  leads({ server, term, isContinued }, part) {
+  leads({ server, term }, part) {
     const leaders = part.listLeaders()
     return (
       leaders.some((leader) => leader.id === server && leader.term === term) &&
-      isContinued === (listVictories({ server, term }, part).length === 0) &&
       // With a bug, a leader may stay in office as it adopts another's term.
       leaders.every((leader) => leader.term <= term || leader.votedFor !== leader.id)
     )

@@ -189,3 +189,16 @@ test('formats a configuration compactly', () => {
   expect(formatCompactConfiguration(members(3, [1, 2, 3, 5]))).toBe('S1–3,5')
   expect(formatCompactConfiguration(members(3, [1, 2, 3], [1, 2]))).toBe('1–3+1,2')
 })
+
+test('a server is removed once a leader that has stepped down has committed that', () => {
+  const last = members(5, [2, 4])
+  const removed = server(3, 'follower', 1, joint)
+  const servers = [
+    server(2, 'follower', 1, { ...last, committed: false }, { lastIndex: logIndex(5) }),
+    removed,
+  ]
+  expect(getMembershipStatus(servers, removed).membership).toBe('both')
+  expect(getMembershipStatus([...servers, server(1, 'follower', 1, last)], removed).membership).toBe(
+    'outside',
+  )
+})

@@ -64,11 +64,14 @@ export function getMembershipStatus(
       recognizedBy: isDisputed ? acceptingObservers.map(({ id }) => id) : [],
     }
   }
-  // None of them considers the server a member. If one of them has committed a newer configuration than the
-  // server's own, the server has been removed. Otherwise, use the configuration in its own log.
+  // None of them considers the server a member. If any server has committed a newer configuration without it,
+  // the server has been removed. Otherwise, use the configuration in its own log.
   const ownConfigurationIndex = server.members.index
-  const isRemoved = observers.some(
-    ({ members }) => members.committed && members.index > ownConfigurationIndex,
+  const isRemoved = servers.some(
+    (other) =>
+      other.members.committed &&
+      other.members.index > ownConfigurationIndex &&
+      statusSeenBy(other, server.id) === 'outside',
   )
   const membership = isRemoved ? 'outside' : statusSeenBy(server, server.id)
   return { membership, recognizedBy: membership === 'outside' ? [] : [server.id] }

@@ -20,7 +20,7 @@ function createPanel(count: number, ...changes: Partial<ServerViewModel>[]): Sum
   return {
     from: position,
     to: position,
-    heading: { id: 'leads', server: S1, term: term(1), isContinued: false },
+    heading: { id: 'leads', server: S1, term: term(1) },
     term: term(1),
     sentences: [{ id: 'crash', servers: [S2] }, { id: 'heal' }],
     servers: servers.map((server, i) => ({ ...server, ...changes[i] })),
