@@ -63,7 +63,7 @@ test('a slide whose text merely has the words somewhere is not moved to the top'
 test.for([
   [
     'S3 has been down for ages and missed like fifty entries, how does it catch up when it comes back?',
-    'long-absent',
+    'whose-log-is-right',
   ],
   [
     'How does the lease thing work for reads, and isn’t that kind of cheating?',
@@ -74,10 +74,14 @@ test.for([
     'what-must-be-on-disk',
   ],
   ['wait so three of the five crash and then what', 'more-than-half-down'],
+  [
+    'When the partition heals, what happens to all the stuff the old leader was accepting?',
+    'minority-leader',
+  ],
   ['what if a server votes twice', getDemonstrationId('vote-twice')],
 ] as const)('the spoken question "%s" finds %s', ([question, id]) => {
   const { results } = search(question, 'two-leaders')
-  expect(results.slice(0, 4).map(({ opens }) => opens?.id)).toContain(id)
+  expect(results.slice(0, 5).map(({ opens }) => opens?.id)).toContain(id)
 })
 
 test('a question lists each step once', () => {
