@@ -1,7 +1,7 @@
 // @module-tag slow
 // Answering a question from the audience, through the Tools menu of present mode.
 
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test } from 'vitest'
 import { getActiveViewRun } from '#ui/components/extensions/command-table.ts'
@@ -18,8 +18,8 @@ async function presentSlide(id: string, slide: number): Promise<string[]> {
   return readSlide()
 }
 
-async function type(role: 'combobox' | 'searchbox', text: string): Promise<void> {
-  await click(await screen.findByRole(role))
+async function search(text: string): Promise<void> {
+  await click(await screen.findByRole('combobox'))
   await userEvent.paste(text)
   await settled()
 }
@@ -27,7 +27,7 @@ async function type(role: 'combobox' | 'searchbox', text: string): Promise<void>
 test('a question plays a run as a detour, even one that a later slide has, and Escape returns', async () => {
   const before = await presentSlide('two-leaders', 1)
   await chooseFromMenu('Tools', /^Search for an answer/)
-  await type('combobox', 'so what if S1 gets cut off from everyone but still thinks its the leader')
+  await search('so what if S1 gets cut off from everyone but still thinks its the leader')
   const slideRun = getActiveViewRun()
   expect(slideRun?.state.getState().isFrozen).toBe(true)
   await click(screen.getAllByRole('option')[0] as HTMLElement)
@@ -43,7 +43,9 @@ test('a demonstration does not take the names of the slide’s servers', async (
   await presentSlide('figure-7', 1)
   expect(document.querySelector('.slide')?.textContent).toContain('(a)')
   await chooseFromMenu('Tools', /^Break a rule/)
-  await type('searchbox', 'longest')
+  await screen.findByRole('searchbox')
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByRole('searchbox')))
+  await press('longest')
   await clickButton(/^See it fail/)
   await press('{PageDown}')
   expect(readTexts('.slide-heading').join()).toMatch(/^S\d makes the mistake$/)
@@ -60,4 +62,13 @@ test('a slide without a cluster leads to the search and the demonstrations, but 
   expect(dialog.queryByRole('link', { name: /Build Raft/ })).toBeNull()
   await click(dialog.getAllByRole('button', { name: /^See it fail/ })[0] as HTMLElement)
   expect(readTexts('.slide-heading').join()).toMatch(/^The bug/)
+})
+
+test('the code of a run that was improvised on a question is not headed by its answer', async () => {
+  await presentSlide('partition', 1)
+  await clickButton(/S1$/)
+  await press('q')
+  const dialog = await screen.findByRole('dialog')
+  await waitFor(() => expect(dialog.textContent).toContain('Can S1 commit it?'))
+  expect(dialog.textContent).not.toContain('cannot commit')
 })

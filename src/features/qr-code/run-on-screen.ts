@@ -35,7 +35,7 @@ export async function getShownTarget(run: Run): Promise<ShownTarget> {
 }
 
 /**
- * Whether the presenter has changed the run or is showing its summary, so that the slide's link would open something
+ * Whether the presenter has changed the run, or is showing its summary or a detour, so that the slide's link would open something
  * else. Where the summary is withheld, so is such a link.
  */
 function sharesRunOnScreen(run: Run): boolean {
@@ -45,7 +45,9 @@ function sharesRunOnScreen(run: Run): boolean {
   const isImprovised = state.opened?.scene
     ? isLessonSuspended(run, state)
     : differsFromOriginal(run.state.getState())
-  return hasSlides && canSummarize(run) && (isImprovised || isShowingSummary(run))
+  return (
+    hasSlides && canSummarize(run) && (isImprovised || state.detourFrom !== null || isShowingSummary(run))
+  )
 }
 
 const isShowingSummary = (run: Run): boolean =>

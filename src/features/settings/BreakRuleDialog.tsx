@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react'
-import { useState } from 'react'
+import { useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { t } from '#core/i18n/translate.ts'
 import { listActiveBugs } from '#core/scenario/bugs/catalog.ts'
@@ -33,6 +33,7 @@ export function BreakRuleDialog() {
   const restoreAll = () => commit(Object.assign({}, ...activeBugs.map(({ safeSettings }) => safeSettings)))
   const focusedSetting = useUiState((state) => state.focusedSetting)
   useRevealSetting(focusedSetting, '.bug[data-broken]')
+  const search = useRef<HTMLInputElement>(null)
   const [query, setQuery] = useState('')
   const sections = listBugSections(query)
   const isSearching = query.trim() !== ''
@@ -55,6 +56,8 @@ export function BreakRuleDialog() {
           : t('Break a rule to see why Raft needs it')
       }
       shape="side"
+      // A lecturer types at once, and outside a field the letters would be shortcuts.
+      initialFocus={() => (isInLecture ? search.current : null)}
       footer={
         hasCluster && (
           <div className="settings-footer">
@@ -68,6 +71,7 @@ export function BreakRuleDialog() {
     >
       {disabled && hasCluster && <RunEndedNotice />}
       <input
+        ref={search}
         type="search"
         className="field bug-search"
         aria-label={t('Search the rules')}

@@ -18,6 +18,7 @@ import {
 } from '../persistence/scenario-repository.ts'
 import { getCurrentStep, getLessonStore, isLessonSuspended } from './lesson-state.ts'
 import { getStepLabel } from './outline.ts'
+import { hasUnrevealedAnswer } from './questions.ts'
 
 /** Saves every run that is improvised on a slide from now on. Later calls do nothing. */
 export const keepImprovisedRuns = memoizePerRun((run): object => {
@@ -80,7 +81,9 @@ function toRecord(run: Run, { id, name }: Pick<SavedScenario, 'id' | 'name'>): S
 export function nameAfterSlide(run: Run): string {
   const state = getLessonStore(run).getState()
   const step = getCurrentStep(state)
-  const slide = step === undefined ? '' : getStepLabel(step)
+  // The name is shown with the run's QR code, and a title may give away the answer.
+  const openQuestion = hasUnrevealedAnswer(state) ? step?.question?.text : ''
+  const slide = step === undefined ? '' : getStepLabel(openQuestion ? { ...step, title: openQuestion } : step)
   const room = Math.max(MAX_SCENARIO_NAME_LENGTH / 2, MAX_SCENARIO_NAME_LENGTH - slide.length - 3)
   const lecture = shorten(state.lesson.title || run.state.getState().scenario.name, room)
   return sanitizeNameInput(shorten([lecture, slide].filter(Boolean).join(' · '), MAX_SCENARIO_NAME_LENGTH))

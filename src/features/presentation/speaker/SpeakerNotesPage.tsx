@@ -142,6 +142,7 @@ const LOCAL_COMMAND_PREFIXES = ['tool.', 'cluster.', 'time.why', 'presentation.g
 const LOCAL_DIALOGS = [
   'dialog.settings',
   'dialog.rules',
+  'dialog.findViolation',
   'dialog.palette',
   'dialog.outline',
   'dialog.shortcuts',
