@@ -385,6 +385,6 @@ test('a run that is improvised on a slide, or in What if… there, is under Scen
   await click(page.getByRole('button', { name: 'Heal the network' }))
   await click(page.getByRole('button', { name: 'Back to the lecture' }))
   await openApp(page)
-  const name = 'Can there be two leaders? · Nothing tells a leader that it is cut off'
+  const name = 'Can there be two leaders? · Who will be a leader in a moment?'
   expect(await readSavedNames(page)).toEqual(Array(2).fill(expect.stringContaining(name)))
 })
