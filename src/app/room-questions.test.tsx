@@ -72,3 +72,18 @@ test('the code of a run that was improvised on a question is not headed by its a
   await waitFor(() => expect(dialog.textContent).toContain('Can S1 commit it?'))
   expect(dialog.textContent).not.toContain('cannot commit')
 })
+
+test('a detour that answers the room plays a task’s solution, and Back leaves it in one press', async () => {
+  const before = await presentSlide('two-leaders', 1)
+  await chooseFromMenu('Tools', /^Search for an answer/)
+  await search('What if a server restarts and forgets its vote?')
+  await click(screen.getAllByRole('option')[0] as HTMLElement)
+  await playUntil(() => /can vote twice/.test(readTexts('.slide-heading').join()))
+  await press('{PageDown}')
+  await playUntil(() => !isPlaying() && document.querySelector('.slide[data-asking]') === null)
+  expect(readTexts('.presentation-position').join()).toContain('4 / 8')
+  await press('{PageUp}')
+  await playUntil(() => /can vote twice/.test(readTexts('.slide-heading').join()))
+  await press('{PageUp}')
+  expect(readSlide()).toEqual(before)
+})

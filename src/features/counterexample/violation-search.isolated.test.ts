@@ -181,7 +181,11 @@ describe('counterexample search', () => {
     startViolationSearch(run, 'best')
     worker(0).respond({ kind: 'found', scenario: 4, size: 5 })
     worker(0).respond({ kind: 'shrunk', found, size: 5, link: null })
-    expect(showDetour).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ title: 'Two leaders' }), 1)
+    expect(showDetour).toHaveBeenCalledExactlyOnceWith(
+      expect.objectContaining({ title: 'Two leaders' }),
+      1,
+      'teaches',
+    )
     expect(run.state.getState().scenario).toBe(scenario)
   })
 

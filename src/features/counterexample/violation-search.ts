@@ -345,7 +345,7 @@ async function openCounterexample(
   closeDialog()
   const presented = presentedLessonStore.getState()
   if (presented !== null)
-    return presented.showDetour(toStandaloneLesson('counterexample', { ...scenario, steps }), 1)
+    return presented.showDetour(toStandaloneLesson('counterexample', { ...scenario, steps }), 1, 'teaches')
   pausePlayback(run)
   await openScenario(run, { ...scenario, steps, view: { ...start, selection: null } }, link)
 }

@@ -5,6 +5,7 @@ import { dequal } from 'dequal'
 import { escapePattern } from '#content/narration/terms.ts'
 import { t } from '#core/i18n/translate.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
+import type { DetourStyle } from '#services/lesson-player/lesson-state.ts'
 import type { PresentedLesson } from '#services/lesson-player/outline.ts'
 import { currentRoute } from '#services/routing/navigation.ts'
 import { notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -49,7 +50,8 @@ export const showAsDetours = (results: readonly PaletteItem[], presented: Presen
   results
     .filter((item, i) => !item.opens || results.findIndex(({ opens }) => dequal(opens, item.opens)) === i)
     .filter(isAllowed)
-    .map((item) => toDetour(item, presented))
+    // A demonstration's first step says what to watch, and Next plays it.
+    .map((item) => toDetour(item, presented, item.category === 'Broken rule' ? 'teaches' : 'answers'))
 
 /** The speaker window, which has the presenter's notes, gets no result that would navigate away from it. */
 const isAllowed = ({ category }: PaletteItem): boolean =>
@@ -98,16 +100,16 @@ function redirect(item: PaletteItem, presented: PresentedLesson): PaletteItem {
   const { opens, ...otherFields } = item
   if (opens === undefined) return item
   const index = sections.flatMap(({ steps }) => steps).findIndex(({ address }) => dequal(address, opens))
-  if (index === -1) return toDetour(item, presented)
+  if (index === -1) return toDetour(item, presented, 'teaches')
   return { ...otherFields, category: 'In this presentation', run: () => goToStep(index + 1) }
 }
 
-function toDetour(item: PaletteItem, { showDetour }: PresentedLesson): PaletteItem {
+function toDetour(item: PaletteItem, { showDetour }: PresentedLesson, style: DetourStyle): PaletteItem {
   const { opens } = item
   if (opens === undefined) return item
   const show = async () => {
     const { findExample } = await import('./find-example.ts')
-    showDetour(findExample(opens), opens.step)
+    showDetour(findExample(opens), opens.step, style)
   }
   return { ...item, run: () => void trackWork(show().catch(notifyChunkLoadError)) }
 }

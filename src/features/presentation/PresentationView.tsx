@@ -34,6 +34,7 @@ import { DialogAndFileDropOverlays } from '#ui/workspace/Workspace.tsx'
 import { getMainLesson, returnToPresentation } from './control/navigation.ts'
 import { getShownAnswers } from './control/shown-answers.ts'
 import { useIdling } from './control/use-idling.ts'
+import { useUnaskedAnswers } from './control/use-unasked-answers.ts'
 import { PresentationFooter } from './PresentationFooter.tsx'
 import { PresentedSlide } from './slides/PresentedSlide.tsx'
 import { useSpeakerWindowConnection } from './speaker/connection.ts'
@@ -66,6 +67,7 @@ export function PresentationView({ endAction }: { endAction: LessonEndAction | n
   const isBlank = useUiState(isScreenBlank)
   // Keep playing while the cluster only exchanges heartbeats, so that the slide does not look frozen.
   useIdling(hasCluster)
+  useUnaskedAnswers()
   const isTitleOrEnd = useLessonState(isOutsideSteps)
   // An experiment renders its own <main> landmark, and a page must have only one.
   const Main = isTitleOrEnd || step?.experiment === undefined ? 'main' : 'div'

@@ -10,21 +10,15 @@ import { cancelWaitingActions } from '../actions/waiting-actions.ts'
 import { closeWhy } from '../actions/why.ts'
 import { onNavigation } from '../routing/navigation.ts'
 import { endComparison, isPresenting, setDetour, uiStore } from '../ui-state/ui-store.ts'
-import { getLessonStore, type LessonState, startLesson } from './lesson-state.ts'
+import { type DetourStyle, getLessonStore, type LessonState, startLesson } from './lesson-state.ts'
 
 /**
  * Plays a lesson in the current run, from its step `entryIndex`, as the sequel to an answer or an experiment. Going back from
  * that step, or on from the last, returns to the current one. A second detour replaces the first, and returns to the same place.
  */
-export function startDetour(run: Run, lesson: Lesson, entryIndex = 0, { plays = false } = {}): void {
+export function startDetour(run: Run, lesson: Lesson, entryIndex = 0, style: DetourStyle = 'teaches'): void {
   const state = getLessonStore(run).getState()
-  void startLesson(
-    run,
-    lesson,
-    entryIndex,
-    { ...(state.detourFrom ?? getOrigin(state)), entryIndex },
-    { plays },
-  )
+  void startLesson(run, lesson, entryIndex, { ...(state.detourFrom ?? getOrigin(state)), entryIndex, style })
 }
 
 function getOrigin({
@@ -46,20 +40,20 @@ export function interruptWithDetour(
   interrupted: Run,
   lesson: Lesson,
   entryIndex: number,
-  { plays = false } = {},
+  style: DetourStyle = 'teaches',
 ): Promise<void> {
   const state = getLessonStore(interrupted).getState()
   cancelWaitingActions(interrupted)
   closeWhy(interrupted)
   if (state.detourFrom !== null) {
     endComparison()
-    return Promise.resolve(startDetour(interrupted, lesson, entryIndex, { plays }))
+    return Promise.resolve(startDetour(interrupted, lesson, entryIndex, style))
   }
   pausePlayback(interrupted)
   const run = createLessonRun(lesson)
   // The steps of the user's own scenario are no lesson to go on with.
   const origin = explainsScenario(state.lesson) ? { ...state, lesson: BLANK_LESSON, index: -1 } : state
-  void startLesson(run, lesson, entryIndex, { ...getOrigin(origin), entryIndex }, { plays })
+  void startLesson(run, lesson, entryIndex, { ...getOrigin(origin), entryIndex, style })
   run.player.start()
   run.start(interrupted.makePort ?? undefined)
   setDetour({ run, interrupted })

@@ -69,7 +69,14 @@ interface DetourOrigin extends LessonPosition {
   readonly answer: StepAnswer
   /** The index of the detour's own step at which it began. Going back from there ends it. */
   readonly entryIndex: number
+  readonly style: DetourStyle
 }
+
+/**
+ * A detour that `teaches` opens at a step and asks its questions. One that `answers` a question from the audience plays
+ * the run up to that step, and asks nothing back.
+ */
+export type DetourStyle = 'teaches' | 'answers'
 
 /** A lesson and the index of one of its steps. */
 export type LessonPosition = Pick<LessonState, 'lesson' | 'index'>
@@ -269,16 +276,12 @@ function findStepIndexAt(lesson: Lesson, position: StoredPosition, minIndex: num
   return Math.max(0, lastPassed)
 }
 
-/**
- * Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed.
- * @param plays Whether to play the run up to the step, instead of jumping there.
- */
+/** Starts a lesson at step `index` (0-based, clamped). Resolves when that step is displayed. */
 export function startLesson(
   run: Run,
   lesson: Lesson,
   index = 0,
   detourFrom: DetourOrigin | null = null,
-  { plays = false } = {},
 ): Promise<void> {
   const { scenario } = run.state.getState()
   const isOpen = lesson.steps.some(({ scene }) => scene === scenario)
@@ -288,7 +291,7 @@ export function startLesson(
   )
   const lastIndex = lesson.steps.length - 1
   const clampedIndex = Math.max(0, Math.min(index, lastIndex))
-  return plays ? animateToStep(run, clampedIndex) : jumpToStep(run, clampedIndex)
+  return detourFrom?.style === 'answers' ? animateToStep(run, clampedIndex) : jumpToStep(run, clampedIndex)
 }
 
 /** Makes a step the current one without seeking or opening anything. The run must hold the step's scene already. */

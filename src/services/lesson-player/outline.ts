@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla'
 import type { BuiltInId, Lesson, LessonStep } from '#content/lessons/lesson.ts'
+import type { DetourStyle } from './lesson-state.ts'
 
 /**
  * One section in the outline of a lesson, from which a presenter can jump to any step. Plain data, which can be sent to
@@ -63,7 +64,7 @@ export interface PresentedLesson {
   readonly stepNumber: number
   readonly goToStep: (stepNumber: number) => void
   /** Shows another lesson, and then returns to the current step. */
-  readonly showDetour: (lesson: Lesson, stepNumber: number) => void
+  readonly showDetour: (lesson: Lesson, stepNumber: number, style: DetourStyle) => void
 }
 
 /**

@@ -6,7 +6,7 @@
 
 import { useEffect, useEffectEvent, useMemo } from 'react'
 import { flushSync } from 'react-dom'
-import { isDemonstration, type Lesson } from '#content/lessons/lesson.ts'
+import type { Lesson } from '#content/lessons/lesson.ts'
 import { explainsScenario } from '#content/lessons/scenario-lesson.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { Run } from '#engine/client/run/run.ts'
@@ -15,6 +15,7 @@ import { cancelWaitingActions, getWaitingActionsStore } from '#services/actions/
 import { stepLessonOrPlayback } from '#services/commands/core-commands.ts'
 import { interruptWithDetour } from '#services/lesson-player/detour.ts'
 import {
+  type DetourStyle,
   endDetour,
   finishLesson,
   getCurrentStep,
@@ -40,6 +41,7 @@ import { findAdjacentPage, LAST_PAGE, type SlidePage, showSlidePage } from '#ui/
 import { turnSummaryPage } from '#ui/summary/turn-page.ts'
 import { leaveComparison } from '#ui/workspace/leave-comparison.ts'
 import { getShownAnswers } from './shown-answers.ts'
+import { showsAnswerUnasked } from './use-unasked-answers.ts'
 
 /** Handles the "Next" command: reveals the slide's answer, or else moves to the next step. */
 export function advancePresentation(run: Run): void {
@@ -112,7 +114,7 @@ const isSummaryOpen = (): boolean => uiStore.getState().dialog === 'summary'
 function goBackThroughAnswer(run: Run, state: LessonState): boolean {
   const { lesson, index, isFinished, isAnswerRevealed, isPlayingToStep } = state
   if (!isPlayingToStep && !isAtOrSeekingStep(run, state)) return false
-  if (isAnswerRevealed && !isFinished) {
+  if (isAnswerRevealed && !isFinished && !showsAnswerUnasked(state)) {
     // Jumping to the current step resets its question.
     void jumpToStep(run, index)
     return true
@@ -245,10 +247,9 @@ export const getPresentedStepNumber = (state: LessonState): number =>
   state.isAtTitle ? 0 : getMainLesson(state).index + 1
 
 /** Shows another lesson from one of its steps (1-based), and then returns to the slide. */
-export function showDetour(run: Run, lesson: Lesson, stepNumber: number): void {
+export function showDetour(run: Run, lesson: Lesson, stepNumber: number, style: DetourStyle): void {
   leaveComparison(run)
-  // A demonstration's first step says what to watch, and Next plays it.
-  void interruptWithDetour(run, lesson, stepNumber - 1, { plays: !isDemonstration(lesson.id) })
+  void interruptWithDetour(run, lesson, stepNumber - 1, style)
 }
 
 /** While mounted, offers the run's lesson to the outline, the command palette and the dialogs, which move through it. */

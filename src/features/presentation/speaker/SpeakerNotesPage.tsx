@@ -171,7 +171,7 @@ function SpeakerControls({
   // List the lesson's steps in this window's outline and command palette.
   useOfferPresentedLesson({
     goToStep,
-    showDetour: (lesson, entry) => send({ kind: 'showDetour', lesson, stepNumber: entry }),
+    showDetour: (lesson, entry, style) => send({ kind: 'showDetour', lesson, stepNumber: entry, style }),
   })
   const { typed, bindings: typedStepBindings } = useTypedStep(goToStep)
   useClicker()

@@ -14,7 +14,7 @@ import type { EditOperation } from '#engine/client/run/edit-history.ts'
 import type { PlayingPlan } from '#services/actions/plan-state.ts'
 import type { PlaybackStatus } from '#services/actions/playback.ts'
 import type { UiCommandId } from '#services/commands/command.ts'
-import type { LessonState } from '#services/lesson-player/lesson-state.ts'
+import type { DetourStyle, LessonState } from '#services/lesson-player/lesson-state.ts'
 import type { PersistentDebuggerTab } from '#ui/components/hooks/debugger-state.ts'
 import type { SlidePage } from '#ui/lesson/slide/slide-pages.ts'
 import type { Point } from '#ui/pictures/common/geometry.ts'
@@ -84,7 +84,12 @@ export type PresenterCommand =
   /** Plays another lesson, after which the presentation returns to the current step. */
   | { readonly kind: 'detour'; readonly lesson: Lesson }
   /** Likewise, for a lesson that the search or a dialog has found, from one of its steps. */
-  | { readonly kind: 'showDetour'; readonly lesson: Lesson; readonly stepNumber: number }
+  | {
+      readonly kind: 'showDetour'
+      readonly lesson: Lesson
+      readonly stepNumber: number
+      readonly style: DetourStyle
+    }
   | { readonly kind: 'endDetour' }
   /** A scenario edit made in the speaker window, to be repeated in the audience window. */
   | { readonly kind: 'edit'; readonly edit: EditOperation }

@@ -68,7 +68,7 @@ export function useSpeakerWindowConnection(): boolean {
   // List the lesson's slides in the outline and the command palette, and jump to the one that is chosen there.
   useOfferPresentedLesson({
     goToStep: (stepNumber) => goToPresentationStep(run, stepNumber),
-    showDetour: (lesson, stepNumber) => showDetour(run, lesson, stepNumber),
+    showDetour: (...detour) => showDetour(run, ...detour),
   })
   useClicker()
   return hasSpeaker
@@ -208,7 +208,7 @@ function executeCommand(
     case 'detour':
       return startDetour(run, command.lesson)
     case 'showDetour':
-      return showDetour(run, command.lesson, command.stepNumber)
+      return showDetour(run, command.lesson, command.stepNumber, command.style)
     case 'endDetour':
       return returnToPresentation(run)
     case 'edit': {

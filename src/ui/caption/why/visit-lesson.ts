@@ -40,7 +40,7 @@ async function loadDetour(run: Run, id: string, stepId: string | undefined): Pro
   const { stepNumber } = resolveLessonStep(lesson, { stepNumber: 1, ...(stepId && { stepId }) })
   // The speaker window's run only mirrors the projector's, where the detour belongs.
   if (currentBrowserNavigation().route.kind === 'speaker')
-    return presentedLessonStore.getState()?.showDetour(lesson, stepNumber)
+    return presentedLessonStore.getState()?.showDetour(lesson, stepNumber, 'teaches')
   void interruptWithDetour(run, lesson, stepNumber - 1).then(
     () => isAtSameStep() && trackWork(restoreFeatureView()),
   )
