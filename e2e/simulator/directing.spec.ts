@@ -143,6 +143,8 @@ test('What if… and the lesson editor rest at an outcome', async ({ page }) => 
   await click(page.getByRole('button', { name: /S1 leads/ }))
   await chooseAction(page, 'Crash the leader and split the vote')
   await runClockUntilVisible(page, button(page, 'Play'))
+  // The seek bar's value is throttled.
+  await page.clock.runFor(1000)
   const restMs = await readTimeMs(page)
   await click(button(page, 'Add this moment'))
   await expect(page.getByRole('textbox').filter({ hasText: 'The votes stand at 1 to 1' })).toBeVisible()

@@ -37,7 +37,9 @@ function getDetourLabel({ detourFrom }: LessonState): string | undefined {
   if (step?.experiment !== undefined) return LABELS.experiments
   if (step === undefined || explainsScenario(detourFrom.lesson)) return LABELS.cluster
   if (currentRoute().kind === 'practice') return LABELS.practice
-  return getLessonLabel(isPresenting() || isLecture(detourFrom.lesson.id))
+  return getLessonLabel(
+    isPresenting() || currentRoute().kind === 'speaker' || isLecture(detourFrom.lesson.id),
+  )
 }
 
 /** Returns the way back from a detour, or else from an excursion to this page, or `null` if the user is on neither. */

@@ -208,6 +208,8 @@ function Replacement({ children }: { readonly children: ReactNode }) {
 const MAX_SHORT_TEXT_WIDTH = 150
 /** The width of an option's frame and its letter, in letters. */
 const OPTION_PADDING = 7
+/** An option wraps as a whole, so a long one leaves the end of a line empty. */
+const OPTION_SLACK = 1.25
 
 /** Returns the width of a text in Latin letters. A Chinese character counts as two. */
 const estimateWidth = (text: string): number => text.replace(/\p{Script=Han}/gu, '..').length
@@ -222,7 +224,7 @@ function Caption({ text, question: answeredQuestion = '', options }: SlideText) 
   })
   const width =
     estimateWidth(text + answeredQuestion) +
-    sum(options, (option) => estimateWidth(option.text) + OPTION_PADDING)
+    sum(options, (option) => OPTION_SLACK * estimateWidth(option.text) + OPTION_PADDING)
   return (
     <div className="slide-caption" data-long={width > MAX_SHORT_TEXT_WIDTH || undefined}>
       {text !== '' && (
