@@ -2,7 +2,10 @@
 // - `store`: stepping, which follows the selected server.
 // - `S2/store` and `any/store`: stepping that followed S2, or the story's own choice.
 // - `main/store`: Auto speed, where the stage may be part of a summary.
-// - `main-2/store`, `S2-2/store`: the same, where Auto speed's two beats since that stage were left out.
+// - `main-2/store`, `S2-2/store`: the same caption two beats later. Auto speed left those out while a click was waiting.
+//
+// A stage is spelled as in `STAGES`, such as `backUp`, and is left out where the position says enough. If it is unknown or
+// does not occur there, the scenario opens at its event, and a link says so. Version 1.5 does so for `main-2/event`.
 
 import { serverId } from '../base/ids.ts'
 import { isJsonObject } from '../base/json.ts'

@@ -123,7 +123,10 @@ export interface LinkOptions {
   readonly note?: string
   /** How long before `scenario.view` the link starts to play, in µs of simulated time. */
   readonly leadIn?: Micros
-  /** Whether the link opens on the summary of the run up to `scenario.view`. Such a link has no lead-in. */
+  /**
+   * Whether the link opens paused, on the summary of the run up to `scenario.view`. Such a link has no lead-in, and
+   * stores none of the summary. Files do not have this option.
+   */
   readonly opensSummary?: boolean
   /** The playback speed, as a multiple of the automatic pace, such as 0.5. If omitted, the recipient's is kept. */
   readonly autoRate?: number

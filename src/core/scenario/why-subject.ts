@@ -19,10 +19,14 @@ export const ASK_QUESTIONS = ['winners', 'progress'] as const
 /** One of `ASK_QUESTIONS`. */
 export type AskQuestion = (typeof ASK_QUESTIONS)[number]
 
-/** The answers that are on screen, as a link, a file or saved work holds them. */
+/**
+ * The answers that are on screen, as a link, a file or saved work holds them in its `view`, such as
+ * `"why": { "kind": "client", "client": 11 }` for C1. A scenario with one opens paused, with that answer showing. A
+ * `selection` alone opens no answer, and a lesson's link holds none.
+ */
 export interface OpenAnswers {
   /** What *Why?* is about, if it is open. */
   readonly why?: WhySubject | { readonly kind: 'caption' }
-  /** The question that is expanded in *Ask*. */
+  /** The question that is expanded in *Ask*. An embed, a comparison and a step with an open question ignore it. */
   readonly ask?: AskQuestion
 }
