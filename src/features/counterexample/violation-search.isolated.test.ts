@@ -4,8 +4,11 @@ import { micros, serverId } from '#core/base/ids.ts'
 import { DEFAULT_SCENARIO } from '#core/scenario/scenario.ts'
 import { DEFAULT_SETTINGS } from '#core/simulation/model/settings.ts'
 import { Run } from '#engine/client/run/run.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
 import { type FakeWorker, stubWorkers } from '#engine/client/workers/testing/fake-worker.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
+import { parseEditJournal } from '#services/persistence/journal.ts'
+import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { openDialog, uiStore } from '#services/ui-state/ui-store.ts'
 import {
   getViolationSearchStore,
@@ -172,7 +175,7 @@ describe('counterexample search', () => {
     expect(workers.every(({ isTerminated }) => isTerminated)).toBe(true)
   })
 
-  test('in a lecture, shows the counterexample as a detour, and leaves the slide’s run alone', () => {
+  test('in a lecture, saves the counterexample, shows it as a detour, and leaves the slide’s run alone', async () => {
     const showDetour = vi.fn()
     presentedLessonStore.setState({ sections: [], stepNumber: 3, goToStep: vi.fn(), showDetour })
     onTestFinished(() => presentedLessonStore.setState(null))
@@ -187,6 +190,11 @@ describe('counterexample search', () => {
       'teaches',
     )
     expect(run.state.getState().scenario).toBe(scenario)
+    await finishPendingWork()
+    const { records } = await scenarioRepository.all()
+    expect(records.map(({ journal, view }) => parseEditJournal(journal, view))).toMatchObject([
+      { edits: { scenario: { name: 'Two leaders', steps: [{ at: 0 }, ...found.scenario.steps] } } },
+    ])
   })
 
   test('opens the counterexample at time 0, with its steps and its link in the URL', () => {

@@ -26,6 +26,7 @@ import { startWorkerPool, type WorkerPool, workerPoolSize } from '#engine/client
 import { openWorkerPort } from '#engine/client/workers/worker-port.ts'
 import { selectActiveBugLabels } from '#services/actions/active-bugs.ts'
 import { pausePlayback } from '#services/actions/playback.ts'
+import { keepScenario } from '#services/lesson-player/improvised-runs.ts'
 import { presentedLessonStore } from '#services/lesson-player/outline.ts'
 import { openScenario } from '#services/persistence/open-scenario.ts'
 import { closeDialog, notifyChunkLoadError } from '#services/ui-state/ui-store.ts'
@@ -328,7 +329,7 @@ export function resetViolationSearch(run: Run): void {
   getViolationSearchStore(run).setState(IDLE, true)
 }
 
-/** Opens a counterexample paused at time 0, with an introductory step added to its steps. In a lecture, it is a detour. */
+/** Opens a counterexample paused at time 0, with an introductory step added to its steps. In a lecture, it is saved and shown as a detour. */
 async function openCounterexample(
   run: Run,
   { scenario }: CounterexampleScenario,
@@ -342,12 +343,15 @@ async function openCounterexample(
       : formatIntroduction(tried, shrinkProgress, input, describeDifferences(input, scenario))
   const introduction = { ...start, text, targets: [], shows: [], question: null, notes: '' }
   const steps = [introduction, ...scenario.steps]
+  const introduced = { ...scenario, steps, view: { ...start, selection: null } }
   closeDialog()
   const presented = presentedLessonStore.getState()
-  if (presented !== null)
-    return presented.showDetour(toStandaloneLesson('counterexample', { ...scenario, steps }), 1, 'teaches')
+  if (presented !== null) {
+    keepScenario(introduced)
+    return presented.showDetour(toStandaloneLesson('counterexample', introduced), 1, 'teaches')
+  }
   pausePlayback(run)
-  await openScenario(run, { ...scenario, steps, view: { ...start, selection: null } }, link)
+  await openScenario(run, introduced, link)
 }
 
 /** Returns a sentence on how many scenarios and how much time it took to find a counterexample. */

@@ -1,8 +1,8 @@
-// Returning to a slide undoes what the presenter has done to its cluster. That run is saved as a scenario of its own,
-// which the Scenarios dialog lists.
+// Returning to a slide undoes what the presenter has done to its cluster, and ends any detour. So the runs that come
+// about during a lecture are saved as scenarios of their own, which the Scenarios dialog lists.
 
 import { encodeBookmark } from '#core/scenario/bookmark-codec.ts'
-import { ENGINE_VERSION, MAX_SCENARIO_NAME_LENGTH } from '#core/scenario/scenario.ts'
+import { ENGINE_VERSION, MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { getOriginalScenario } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
@@ -36,9 +36,7 @@ export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => 
   let isChanging = false
   const save = (record: SavedScenario, isUpdate = false) => {
     latest = record
-    void trackWork(
-      warnIfSaveFails(record.id, scenarioRepository.save(record, `${record.id}-copy`, { isUpdate })),
-    )
+    saveRecord(record, isUpdate)
   }
   run.state.subscribe(({ operations }, before) => {
     if (operations === before.operations || isChanging) return
@@ -51,7 +49,8 @@ export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => 
       isChanging = false
       isAway = isImprovised()
       const continued = wasAway || lastOperation === 'redo' ? latest : null
-      if (isAway) save(toRecord(run, continued ?? { id: createRandomId(), name: nameAfterSlide(presented) }))
+      if (isAway)
+        save(toEditedRecord(run, continued ?? { id: createRandomId(), name: nameAfterSlide(presented) }))
       // Reopening is to show the moment at which the presenter went back.
       else if (continued !== null && lastOperation === 'undo')
         save({ ...continued, view, savedAt: continued.savedAt + 1 }, true)
@@ -59,23 +58,37 @@ export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => 
   })
 }
 
-function toRecord(run: Run, { id, name }: Pick<SavedScenario, 'id' | 'name'>): SavedScenario {
+/** Saves a scenario that is shown only as a detour, such as a counterexample. */
+export function keepScenario(scenario: Scenario): void {
+  const journal = serializeEditJournal(serializeScenarioCompact(scenario), [])
+  saveRecord(toRecord(createRandomId(), scenario, journal), false)
+}
+
+function saveRecord(record: SavedScenario, isUpdate: boolean): void {
+  const saving = scenarioRepository.save(record, `${record.id}-copy`, { isUpdate })
+  void trackWork(warnIfSaveFails(record.id, saving))
+}
+
+function toEditedRecord(run: Run, { id, name }: Pick<SavedScenario, 'id' | 'name'>): SavedScenario {
   const edits = run.state.getState()
   const original = serializeScenarioCompact({ ...getOriginalScenario(edits), name })
-  return {
-    id,
-    name,
-    servers: edits.scenario.servers,
-    acts: edits.scenario.script.length,
-    savedAt: Date.now(),
-    link: null,
-    // The next visit is not to open with it.
-    left: true,
-    view: encodeBookmark(getViewStateToSave(run)),
-    journal: serializeEditJournal(original, edits.operations),
-    engine: ENGINE_VERSION,
-  }
+  const journal = serializeEditJournal(original, edits.operations)
+  return toRecord(id, { ...edits.scenario, name, view: getViewStateToSave(run) }, journal)
 }
+
+const toRecord = (id: string, { name, servers, script, view }: Scenario, journal: string): SavedScenario => ({
+  id,
+  name,
+  servers,
+  acts: script.length,
+  savedAt: Date.now(),
+  link: null,
+  // The next visit is not to open with it.
+  left: true,
+  view: encodeBookmark(view),
+  journal,
+  engine: ENGINE_VERSION,
+})
 
 /** Names a run after its lecture and slide. The lecture gets at most half of the name, unless the slide leaves it more. */
 export function nameAfterSlide(run: Run): string {
