@@ -33,6 +33,8 @@ test('a question plays a run as a detour, even one that a later slide has, and E
   await click(screen.getAllByRole('option')[0] as HTMLElement)
   expect(slideRun?.state.getState().isFrozen).toBe(false)
   expect(isPlaying()).toBe(true)
+  // The step's own words are about where playback will stop.
+  expect(readTexts('.slide-words')).toEqual(['Can there be two leaders?'])
   await playUntil(() => !isPlaying())
   expect(readTexts('.slide-heading')).toEqual(['Two leaders have different terms'])
   await press('{Escape}')

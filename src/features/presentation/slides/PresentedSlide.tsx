@@ -4,6 +4,7 @@
 import type { ReactNode } from 'react'
 import { t } from '#core/i18n/translate.ts'
 import { isAtEnd } from '#services/lesson-player/current-step.ts'
+import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import { useEventHeadline } from '#ui/caption/EventCaption.tsx'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { OffSlideContext, useLessonState, useShowsStep } from '#ui/components/hooks/use-lesson-state.ts'
@@ -38,12 +39,29 @@ export function PresentedSlide({ eventText, ...slide }: Props) {
   const needsLogs = useNeedsLogs(useRun(), isAwayFromStep)
   if (state.isAtTitle) return <TitleSlide {...state.lesson} />
   if (isAtEnd(state)) return <EndSlide minFontSize={slide.minFontSize} />
-  const ending = state.isFinished ? { title: <h2>{END_TITLE}</h2>, text: null } : undefined
+  const title = findInterimTitle(state)
+  const interim = title === null ? undefined : { title: <h2>{title}</h2>, text: null }
   return (
     <OffSlideContext value={isAwayFromStep ? { needsLogs } : null}>
-      <Slide {...slide} replacement={isAwayFromStep ? { title: <EventTitle />, text: eventText } : ending} />
+      <Slide {...slide} replacement={isAwayFromStep ? { title: <EventTitle />, text: eventText } : interim} />
     </OffSlideContext>
   )
+}
+
+/**
+ * Returns the title that stands in for the step's words, if any. A step that answers the audience says how its run turns
+ * out, so it waits until playback arrives.
+ */
+function findInterimTitle({
+  lesson,
+  index,
+  isFinished,
+  isPlayingToStep,
+  detourFrom,
+}: LessonState): string | null {
+  if (isFinished) return END_TITLE
+  const isAnswer = detourFrom?.style === 'answers' && index === detourFrom.entryIndex
+  return isAnswer && isPlayingToStep ? lesson.title : null
 }
 
 function EventTitle() {
