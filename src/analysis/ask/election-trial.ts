@@ -5,6 +5,7 @@ import { max } from 'd3-array'
 import type { Micros, ServerId, Term } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import type { Configuration } from '#core/raft/model/configuration.ts'
+import { isLogBehind } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import type { SimulationObserver } from '#core/simulation/cluster/event-context.ts'
@@ -14,7 +15,7 @@ import type { World } from '#core/simulation/world.ts'
 import { spendEvents } from '../goals/event-budget.ts'
 import { areConnected, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
 import { carriesEntries } from '../queries/obstacles.ts'
-import { isLogBehind, summarizeCluster } from '../queries/world.ts'
+import { summarizeCluster } from '../queries/world.ts'
 import {
   type ForkedSimulation,
   type ForkedSimulationScript,

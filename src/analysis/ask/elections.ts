@@ -6,6 +6,7 @@ import type { Micros, ServerId } from '#core/base/ids.ts'
 import type { AmendedRefusalReason } from '#core/bugs/amended-facts.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { isLearner } from '#core/raft/model/configuration.ts'
+import { isLogBehind } from '#core/raft/model/log.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
 import type { SimulationConfig } from '#core/simulation/model/script.ts'
@@ -16,7 +17,7 @@ import {
   isCandidateUnableToWin,
   type OneWayLinks,
 } from '../queries/obstacles.ts'
-import { isLogBehind, lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
+import { lacksCommittedEntry, summarizeCluster } from '../queries/world.ts'
 import { type ElectionTrial, tryElection, withoutElection } from './election-trial.ts'
 import { listMovingMessages, SimulationForkPoint } from './forked-simulation.ts'
 

@@ -1,13 +1,13 @@
 import { isServer, type ServerId } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { hasQuorum } from '#core/raft/model/configuration.ts'
-import type { EntryId } from '#core/raft/model/log.ts'
+import { type EntryId, isLogBehind } from '#core/raft/model/log.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import { HEAL_NETWORK } from '#core/simulation/model/script-builders.ts'
-import { findLeaderHost, getEntryCommitOutcome, isLogBehind, logHasEntry } from '../queries/world.ts'
+import { findLeaderHost, getEntryCommitOutcome, logHasEntry } from '../queries/world.ts'
 import { runElectionTrial } from './election-trial.ts'
 import {
   type ForkedSimulation,

@@ -1,6 +1,6 @@
 import type { ServerId } from '#core/base/ids.ts'
 import { findReasonNotToStartElection } from '#core/raft/election/election-timer.ts'
-import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
+import { lastEntryId } from '#core/raft/model/log.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { type RecordedTrial, runElectionTrial, tryElection } from '../ask/election-trial.ts'
 import type { ForkedSimulation, SimulationForkPoint } from '../ask/forked-simulation.ts'
@@ -62,7 +62,7 @@ function isLastingWin({ trial, future }: RecordedTrial): boolean {
 /** Waits until the peers in reach follow a new leader and have its log, or it is deposed. False if neither happens. */
 function waitForFollowers(future: ForkedSimulation, leader: Host): boolean {
   const { log, currentTerm } = leader.server
-  const last = { index: lastIndex(log), term: lastTerm(log) }
+  const last = lastEntryId(log)
   const followers = listPeersInReach(future.world, leader)
   const matches = ({ server }: Host) =>
     server.currentTerm === currentTerm && server.leaderId === leader.id && logHasEntry(server.log, last)

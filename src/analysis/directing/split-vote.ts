@@ -3,6 +3,7 @@ import { type Micros, micros, millis, NEVER, type ServerId, type Term, term } fr
 import { subsets } from '#core/base/subsets.ts'
 import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
 import { isVoter } from '#core/raft/model/configuration.ts'
+import { isLogBehind } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import { type Host, isHostRunning } from '#core/simulation/cluster/host.ts'
 import type { World } from '#core/simulation/world.ts'
@@ -13,7 +14,7 @@ import {
   type SimulationForkPoint,
 } from '../ask/forked-simulation.ts'
 import { canElectLeader, canSendMessage, countVotersTowardQuorum, isQuorum } from '../queries/cluster.ts'
-import { findLeaderHost, isLogBehind, summarizeCluster } from '../queries/world.ts'
+import { findLeaderHost, summarizeCluster } from '../queries/world.ts'
 import { finishInstant, type Plan, type PlanRefusal, runPhase } from './plan.ts'
 
 /** A way to divide the votes of one term so that nobody wins. */

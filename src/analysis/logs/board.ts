@@ -3,6 +3,7 @@
 
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
+import { compareLogEnds, type LogEndPosition } from '#core/raft/model/log.ts'
 
 /** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {
@@ -125,16 +126,9 @@ export function findLogBoardCommit(board: LogBoardState): LogBoardCell | null {
   return index === undefined ? null : { server: serverId(serverIndex + 1), index }
 }
 
-/** Whether one log is at least as up-to-date as another, comparing last terms and then lengths (§5.4.1). */
-export function isLogEndUpToDate(mine: LogEndPosition, other: LogEndPosition): boolean {
-  return mine.term > other.term || (mine.term === other.term && mine.index >= other.index)
-}
-
-/** The term and index of a log's last entry. Both are 0 for an empty log. */
-export interface LogEndPosition {
-  readonly term: number
-  readonly index: number
-}
+/** Whether one log is at least as up-to-date as another (§5.4.1). */
+export const isLogEndUpToDate = (mine: LogEndPosition, other: LogEndPosition): boolean =>
+  compareLogEnds(mine, other) >= 0
 
 /** Returns the term and index of a log's last entry. Pass `length` to treat the log as ending earlier. */
 export const getLogEnd = (log: readonly Term[], length = log.length): LogEndPosition => ({

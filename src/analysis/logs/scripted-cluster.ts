@@ -7,13 +7,13 @@
 import { dequal } from 'dequal'
 import { logIndex, type Micros, millis, type ServerId, type Term } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { lastTerm, termAt } from '#core/raft/model/log.ts'
+import { type LogEndPosition, lastTerm, termAt } from '#core/raft/model/log.ts'
 import type { Server } from '#core/raft/model/server.ts'
 import { beforeEventsAt } from '#core/simulation/history/position.ts'
 import type { Intervention, MessageId, ScriptItem, SimulationConfig } from '#core/simulation/model/script.ts'
 import { BASIC_CLUSTER_SETTINGS, type Settings } from '#core/simulation/model/settings.ts'
 import { World } from '#core/simulation/world.ts'
-import { findEntryCommand, type LogBoardState, type LogEndPosition } from './board.ts'
+import { findEntryCommand, type LogBoardState } from './board.ts'
 
 /** Settings under which only the script drives a run: timeouts never fire, and latency is constant. */
 const SCRIPTED_SETTINGS: Settings = {

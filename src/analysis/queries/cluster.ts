@@ -10,6 +10,7 @@ import {
   listLearners,
   NO_CONFIGURATION,
 } from '#core/raft/model/configuration.ts'
+import { compareLogEnds } from '#core/raft/model/log.ts'
 import type { RaftPeerState, Role } from '#core/raft/model/server.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
@@ -87,7 +88,7 @@ export const currentLeader = <T extends ServerStatus>(servers: readonly T[]): T 
 
 /** Positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equal (§5.4.1). */
 export const compareLogRecency = (a: ServerLogSummary, b: ServerLogSummary): number =>
-  a.lastTerm - b.lastTerm || a.lastIndex - b.lastIndex
+  compareLogEnds({ term: a.lastTerm, index: a.lastIndex }, { term: b.lastTerm, index: b.lastIndex })
 
 /**
  * Returns the server whose configuration is shown as the cluster's membership, or `null` if no server has one.

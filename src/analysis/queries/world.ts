@@ -132,8 +132,3 @@ export function logHasEntry(log: Log, { index, term }: EntryId): boolean {
   if (index > log.length) return false
   return index < log.lastCompactedIndex || termAt(log, index) === term
 }
-
-/** Whether the candidate's log is less up-to-date than the voter's, so that the vote is refused (§5.4.1). */
-export const isLogBehind = (candidate: Log, voter: Log): boolean =>
-  lastTerm(candidate) < lastTerm(voter) ||
-  (lastTerm(candidate) === lastTerm(voter) && candidate.length < voter.length)

@@ -4,6 +4,7 @@
 import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
+import { compareLogEnds } from '#core/raft/model/log.ts'
 import {
   type AppendEntries,
   type AppendEntriesReply,
@@ -110,7 +111,9 @@ function predictVote(
       'requestVote.votedFor',
       say('wouldRefuseSpent', { ...values, other, isSelf: other === voter.id }),
     )
-  if ((voter.lastTerm - lastLogTerm || voter.lastIndex - lastLogIndex) > 0)
+  const candidateLast = { index: lastLogIndex, term: lastLogTerm }
+  const voterLast = { index: voter.lastIndex, term: voter.lastTerm }
+  if (compareLogEnds(candidateLast, voterLast) < 0)
     return point('requestVote.upToDate', say('wouldRefuseLog', values), LAST_TERM)
   return point('requestVote.grant', other === null && say('wouldGrantVote', values))
 }

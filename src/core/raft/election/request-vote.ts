@@ -3,7 +3,7 @@
 import type { ServerId } from '../../base/ids.ts'
 import type { RaftContext } from '../model/effects.ts'
 import type { VoteRefusalReason } from '../model/election-facts.ts'
-import { lastIndex, lastTerm } from '../model/log.ts'
+import { compareLogEnds, lastEntryId } from '../model/log.ts'
 import type { PreVote, RequestVote } from '../model/messages.ts'
 import type { Server } from '../model/server.ts'
 import * as report from '../reports/elections.ts'
@@ -43,15 +43,11 @@ export function hasVotedForAnother(
   return hasVoted
 }
 
-/**
- * Whether the candidate's log is at least as up-to-date as the server's: the later last term wins, and with equal
- * terms the longer log (§5.4.1).
- */
+/** Whether the candidate's log is at least as up-to-date as the server's (§5.4.1). */
 export function isLogUpToDate(server: Server, request: RequestVote | PreVote, context: RaftContext): boolean {
-  const { lastLogTerm, lastLogIndex } = request
-  const { log } = server
-  const isUpToDate =
-    lastLogTerm > lastTerm(log) || (lastLogTerm === lastTerm(log) && lastLogIndex >= lastIndex(log))
+  const candidateLast = { index: request.lastLogIndex, term: request.lastLogTerm }
+  const voterLast = lastEntryId(server.log)
+  const isUpToDate = compareLogEnds(candidateLast, voterLast) >= 0
   report.logsCompared(server, request, isUpToDate, context)
   return isUpToDate
 }

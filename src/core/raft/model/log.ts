@@ -62,6 +62,26 @@ export const lastIndex = (log: Log): LogIndex => logIndex(log.length)
 /** The term of the last entry; 0 for an empty log. */
 export const lastTerm = (log: Log): Term => termAt(log, lastIndex(log))
 
+/** Returns the index and term of the last entry. Both are 0 for an empty log. */
+export const lastEntryId = (log: Log): EntryId => ({ index: lastIndex(log), term: lastTerm(log) })
+
+/** The term and index of a log's last entry. Both are 0 for an empty log. */
+export interface LogEndPosition {
+  readonly term: number
+  readonly index: number
+}
+
+/**
+ * Compares two logs by their ends: the later last term wins, and with equal terms the longer log (§5.4.1). The result
+ * is positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equally up-to-date.
+ */
+export const compareLogEnds = (a: LogEndPosition, b: LogEndPosition): number =>
+  a.term - b.term || a.index - b.index
+
+/** Whether the candidate's log is less up-to-date than the voter's, so that the vote is refused (§5.4.1). */
+export const isLogBehind = (candidate: Log, voter: Log): boolean =>
+  compareLogEnds(lastEntryId(candidate), lastEntryId(voter)) < 0
+
 /** Returns the index of the first entry that has not been compacted. */
 export const firstIndex = (log: Log): LogIndex => logIndex(log.lastCompactedIndex + 1)
 

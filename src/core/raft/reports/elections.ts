@@ -11,7 +11,7 @@ import type {
   VoteRefusalReason,
   VoteTally,
 } from '../model/election-facts.ts'
-import { lastIndex, lastTerm } from '../model/log.ts'
+import { lastEntryId, lastIndex } from '../model/log.ts'
 import { countVoters, hasVoteOf } from '../model/majority.ts'
 import type {
   AppendEntries,
@@ -109,7 +109,7 @@ export function leaderCannotTimeOut({ id, currentTerm: term }: Server, { out }: 
 // Voters (§5.2, §5.4.1)
 
 const lastEntries = ({ log }: Server, request: RequestVote | PreVote): ComparedLogs => ({
-  voterLast: { index: lastIndex(log), term: lastTerm(log) },
+  voterLast: lastEntryId(log),
   candidateLast: { index: request.lastLogIndex, term: request.lastLogTerm },
 })
 

@@ -3,7 +3,7 @@
 
 import { type LogIndex, logIndex, type ServerId, term } from '../../base/ids.ts'
 import { isKeyValueCommand, type KeyValueCommand } from '../../raft/model/commands.ts'
-import { entryAt, type Log, lastTerm } from '../../raft/model/log.ts'
+import { entryAt, isLogBehind, type Log } from '../../raft/model/log.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import type { Host } from '../cluster/host.ts'
 import { committedTermAt, lastCommittedIndexIn } from '../cluster/world-state.ts'
@@ -65,13 +65,9 @@ export function previewForcedConfiguration(
   const { id: source, log } = world.hosts
     .filter(({ id }) => survivors.includes(id))
     .map(({ server }) => server)
-    .reduce((best, server) => (isMoreUpToDate(server.log, best.log) ? server : best))
+    .reduce((best, server) => (isLogBehind(best.log, server.log) ? server : best))
   return { source, lost: findMissingCommittedEntries(world, log) }
 }
-
-/** Compares two logs by their last terms, and then by their lengths (§5.4.1). */
-const isMoreUpToDate = (a: Log, b: Log): boolean =>
-  lastTerm(a) === lastTerm(b) ? a.length > b.length : lastTerm(a) > lastTerm(b)
 
 function findMissingCommittedEntries(world: CommitHistory, log: Log): MissingCommittedEntries | null {
   const { highestCommitIndex: last, ackedIndexByKey } = world

@@ -1,5 +1,5 @@
 import { isVoter } from '../../raft/model/configuration.ts'
-import { lastTerm } from '../../raft/model/log.ts'
+import { isLogBehind } from '../../raft/model/log.ts'
 import { currentConfiguration, type Server } from '../../raft/model/server.ts'
 import type { SimulationEventContext } from '../cluster/event-context.ts'
 import { type Host, isHostRunning } from '../cluster/host.ts'
@@ -50,7 +50,7 @@ const isInReach = (host: Host, { id }: Server, { network }: SimulationEventConte
 function isVoteUnknown({ currentTerm, votedFor, log }: Server, candidate: Server): boolean {
   if (currentTerm > candidate.currentTerm) return true
   if (currentTerm === candidate.currentTerm && votedFor !== null) return false
-  return compareLogs(candidate.log, log) >= 0
+  return !isLogBehind(candidate.log, log)
 }
 
 /**
@@ -59,12 +59,8 @@ function isVoteUnknown({ currentTerm, votedFor, log }: Server, candidate: Server
  */
 function isRemoved(candidate: Server, hosts: readonly Host[]): boolean {
   const newest = hosts.reduce(
-    (best, { server }) => (compareLogs(server.log, best.log) > 0 ? server : best),
+    (best, { server }) => (isLogBehind(best.log, server.log) ? server : best),
     candidate,
   )
   return !isVoter(currentConfiguration(newest), candidate.id)
 }
-
-/** Positive if `a` is more up-to-date than `b` (§5.4.1). */
-const compareLogs = (a: Server['log'], b: Server['log']): number =>
-  lastTerm(a) - lastTerm(b) || a.length - b.length

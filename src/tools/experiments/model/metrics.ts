@@ -4,7 +4,7 @@
 
 import { logHasEntry } from '#analysis/queries/world.ts'
 import { type ClientId, isServer, type Micros, WORKLOAD_CLIENT_ID } from '#core/base/ids.ts'
-import { lastIndex, lastTerm } from '#core/raft/model/log.ts'
+import { lastEntryId, lastIndex } from '#core/raft/model/log.ts'
 import { currentConfiguration, findPeer } from '#core/raft/model/server.ts'
 import type { Host } from '#core/simulation/cluster/host.ts'
 import { advanceWorldTo } from '#core/simulation/history/position.ts'
@@ -170,7 +170,7 @@ function measureRepairTime(world: World, limit: Micros): Measurement {
  * then has no conflicting entries (§5.3). A follower that needs another snapshot has not caught up (§7).
  */
 function isLogRepaired({ server: { log } }: Host, leader: Host, index: number): boolean {
-  const last = { index: lastIndex(log), term: lastTerm(log) }
+  const last = lastEntryId(log)
   return (
     last.index >= Math.max(index, leader.server.log.lastCompactedIndex) &&
     logHasEntry(leader.server.log, last)

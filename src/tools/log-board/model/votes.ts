@@ -2,8 +2,9 @@
 // 3 and voted for S1" implies that S1 was a candidate in term 3, that S1's log was at least as up-to-date as S2's at
 // the time of the vote, and that neither voted for anyone else in that term.
 
-import { isLogEndUpToDate, type LogBoardState, type LogEndPosition } from '#analysis/logs/board.ts'
+import { isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
+import type { LogEndPosition } from '#core/raft/model/log.ts'
 
 interface Vote {
   readonly server: ServerId

@@ -1,7 +1,7 @@
 // Queries on the Raft logs and messages that a trace shows. Unlike in a running server, an entry's term may be unknown,
 // so comparisons report only the differences that are certain.
 
-import type { Log, LogEntry } from '#core/raft/model/log.ts'
+import { compareLogEnds, type Log, type LogEntry } from '#core/raft/model/log.ts'
 import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
 
 /** Stands for the term of an entry where the trace does not show it. */
@@ -44,7 +44,7 @@ export const lacksEntry = (log: Log, { index, term }: RecordedEntryId): boolean 
 export function isLessUpToDate(a: RecordedEntryId, b: RecordedEntryId): boolean {
   if (a.index === 0) return b.index > 0
   if (!isKnownTerm(a.term) || !isKnownTerm(b.term)) return false
-  return a.term === b.term ? a.index < b.index : a.term < b.term
+  return compareLogEnds(a, b) < 0
 }
 
 /** Returns the command of the entry at `index`, or an empty string if the trace does not show it. */

@@ -8,25 +8,23 @@ export interface RaftMutant {
   readonly to: string
 }
 
+const IS_UP_TO_DATE = 'compareLogEnds(candidateLast, voterLast) >= 0'
+
 /** The mutations, keyed by source file. */
 const IN: Readonly<Record<string, readonly (readonly [name: string, from: string, to: string])[]>> = {
   'election/request-vote.ts': [
-    [
-      'a vote compares only lengths',
-      'lastLogTerm > lastTerm(log) || (lastLogTerm === lastTerm(log) && lastLogIndex >= lastIndex(log))',
-      'lastLogIndex >= lastIndex(log)',
-    ],
-    ['a vote compares only terms', ' && lastLogIndex >= lastIndex(log))', ')'],
+    ['a vote compares only lengths', IS_UP_TO_DATE, 'candidateLast.index >= voterLast.index'],
+    ['a vote compares only terms', IS_UP_TO_DATE, 'candidateLast.term >= voterLast.term'],
     [
       'a vote wants both to be behind',
-      'lastLogTerm > lastTerm(log) || (lastLogTerm === lastTerm(log) &&',
-      'lastLogTerm >= lastTerm(log) || (',
+      IS_UP_TO_DATE,
+      'candidateLast.term >= voterLast.term || candidateLast.index >= voterLast.index',
     ],
-    ['a log may be shorter by one', 'lastLogIndex >= lastIndex(log)', 'lastLogIndex >= lastIndex(log) - 1'],
+    ['a log may be shorter by one', 'voterLast) >= 0', '{ ...voterLast, index: voterLast.index - 1 }) >= 0'],
     [
       'a vote compares what is committed',
-      'lastLogIndex >= lastIndex(log)',
-      'lastLogIndex >= server.commitIndex',
+      'voterLast) >= 0',
+      '{ ...voterLast, index: server.commitIndex }) >= 0',
     ],
     ['a second vote in a term', 'hasVoted = server.votedFor !== null &&', 'hasVoted = false &&'],
     [

@@ -5,6 +5,7 @@ import type { ServerId } from '#core/base/ids.ts'
 import { displayTerm } from '#core/base/numbering.ts'
 import { t } from '#core/i18n/translate.ts'
 import type { ComparedLogs } from '#core/raft/model/election-facts.ts'
+import { compareLogEnds } from '#core/raft/model/log.ts'
 import type { Stage } from '#core/scenario/stages.ts'
 import { type Fact, type FactOfKind, isForcedTimeout } from '#core/simulation/model/facts.ts'
 import { formatServerName } from '../../../components/format.ts'
@@ -193,9 +194,7 @@ const describeStaleTerm = (sender: ServerId, theirs: number, mine: number): Reas
 
 /** Whether the candidate's log is less up-to-date than the voter's (§5.4.1). */
 export const isBehind = ({ candidateLast, voterLast }: ComparedLogs): boolean =>
-  candidateLast.term === voterLast.term
-    ? candidateLast.index < voterLast.index
-    : candidateLast.term < voterLast.term
+  compareLogEnds(candidateLast, voterLast) < 0
 
 /** Compares two logs by their last terms and, only if those are equal, by their lengths (§5.4.1). */
 function compareLogs({ candidateLast, voterLast }: ComparedLogs, candidate: string): Reason {

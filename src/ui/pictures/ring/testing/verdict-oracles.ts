@@ -1,5 +1,5 @@
-import { isLogBehind } from '#analysis/queries/world.ts'
 import { type ServerId, serverId } from '#core/base/ids.ts'
+import { isLogBehind } from '#core/raft/model/log.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import {
   electsAnybody,
