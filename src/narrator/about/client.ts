@@ -8,8 +8,8 @@ import { type ClientCommand, isKeyValueWrite } from '#core/raft/model/commands.t
 import type { ClientOperation } from '#core/simulation/cluster/clients.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { ClientViewModel } from '#engine/protocol/protocol.ts'
-import { getServer } from '../arguments/argument.ts'
 import { MAX_NAMED_COMMANDS } from '../beats/name-entries.ts'
+import { getServer } from '../subject/conditions.ts'
 import { hasEnded } from './delivery.ts'
 import {
   areHoldersKnown,

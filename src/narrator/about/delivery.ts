@@ -4,10 +4,10 @@
 import { groups } from 'd3-array'
 import type { AboutClaimId } from '#content/narration/facts/about-claims.ts'
 import type { Claim } from '#content/narration/facts/claim.ts'
-import type { NodeId } from '#core/base/ids.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { MessageRecord } from '#core/simulation/history/records.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
+import { isCut } from '../subject/conditions.ts'
 import { nameServers, say, type View } from './view.ts'
 
 /** Which messages would carry some news. */
@@ -96,7 +96,7 @@ function findDelivery(
       sent.some((record) => record.serial === serial),
   )
   if (isArriving) return 'onItsWay'
-  if (isCut(view, from.id, to.id)) return 'blocked'
+  if (isCut(view.frame, from.id, to.id)) return 'blocked'
   if (from.writing?.heldMessageCount) return 'unwritten'
   const last = sent.at(-1)
   const isDue = since !== undefined && from.peers.some(({ id }) => id === to.id)
@@ -104,9 +104,6 @@ function findDelivery(
   if (!hasEnded(view, last) || last.lossReason === null) return 'unknown'
   return last.lossReason === 'ServerDown' || last.lossReason === 'ServerCrashed' ? 'missed' : 'lost'
 }
-
-export const isCut = ({ frame }: View, from: NodeId, to: NodeId): boolean =>
-  frame.cuts.some(([cutFrom, cutTo]) => cutFrom === from && cutTo === to)
 
 /** Whether a message has arrived or been lost. Before that, its record may already have an outcome from the future. */
 export const hasEnded = ({ frame, now }: View, { serial, endsAt }: MessageRecord): boolean =>

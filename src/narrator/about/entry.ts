@@ -8,7 +8,8 @@ import { majoritySize } from '#core/raft/model/configuration.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
 import { say as sayInArgument } from '../arguments/argument.ts'
 import { arrange, findVoters, pickAnyMajority } from '../arguments/majorities.ts'
-import { explainMissingMessages, explainMissingReplies, isCut } from './delivery.ts'
+import { isCut, isDurable } from '../subject/conditions.ts'
+import { explainMissingMessages, explainMissingReplies } from './delivery.ts'
 import {
   areHoldersKnown,
   chooseFateReason,
@@ -20,7 +21,6 @@ import {
   findFate,
   findLeaderWithout,
   holds,
-  isDurable,
   listHolders,
   nameEntry,
 } from './fate.ts'
@@ -219,7 +219,7 @@ function explainSurvival(view: View, server: ServerViewModel, entry: Entry): Cla
   const request = view.messages.findLast(
     ({ from, to, kind }) => from === leader.id && to === server.id && kind === 'AppendEntries',
   )
-  const isHeard = server.state === 'up' && !isCut(view, leader.id, server.id)
+  const isHeard = server.state === 'up' && !isCut(view.frame, leader.id, server.id)
   if (isHeard && request?.tone === 'heartbeat')
     return [say('heartbeatEndsEarlier', { ...values, leader: leader.id }), rule]
   return [
@@ -298,7 +298,7 @@ export function explainUncountedCopies(view: View, leader: ServerViewModel, entr
   const voters = findVoters(leader.id, view.frame)
   // While a leader's step-down is being shown, the frame no longer has what it knew of its followers.
   if (leader.leaderState === null) return null
-  if (!voters || !areHoldersKnown(view, entry) || !isDurable(leader, entry)) return null
+  if (!voters || !areHoldersKnown(view, entry) || !isDurable(leader, entry.index)) return null
   const holders = listHolders(view, entry).filter(({ id }) => voters.includes(id))
   const counted = voters.filter(
     (id) => id === leader.id || leader.peers.some((peer) => peer.id === id && peer.matchIndex >= entry.index),

@@ -12,6 +12,7 @@ import { findEntryTerm, hasEntry } from '../arguments/evidence.ts'
 import { findVoters } from '../arguments/majorities.ts'
 import { nameRange } from '../beats/name-entries.ts'
 import { isDoomed } from '../status/unsettled.ts'
+import { hasEntryFromLaterTerm, isDurable } from '../subject/conditions.ts'
 import { findLast, nameServers, say, type View } from './view.ts'
 
 /** Identifies an entry in every log (§5.3). */
@@ -97,16 +98,12 @@ function mayBeOverwritten({ frame }: View, entry: Entry): boolean {
 function isOnMajorityInItsTerm(view: View, entry: Entry): boolean {
   const { frame } = view
   const stored = listHolders(view, entry).filter(
-    (server) => server.currentTerm === entry.term && isDurable(server, entry),
+    (server) => server.currentTerm === entry.term && isDurable(server, entry.index),
   )
   const voters = stored[0] && findVoters(stored[0].id, frame)
-  if (!voters || frame.servers.some(({ lastTerm }) => lastTerm > entry.term)) return false
+  if (!voters || hasEntryFromLaterTerm(frame, entry.term)) return false
   return stored.filter(({ id }) => voters.includes(id)).length >= majoritySize(voters)
 }
-
-/** Whether an entry of a server's log has reached its disk. */
-export const isDurable = ({ writing }: ServerViewModel, { index }: Entry): boolean =>
-  writing === null || writing.durableIndex >= index
 
 /** The facts that list the entries that have left a log. */
 export const REMOVALS = [

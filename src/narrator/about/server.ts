@@ -12,10 +12,10 @@ import { type Claim, remark } from '#content/narration/facts/claim.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { isVoter, majoritySize } from '#core/raft/model/configuration.ts'
 import type { ServerViewModel } from '#engine/protocol/protocol.ts'
-import { getServer } from '../arguments/argument.ts'
 import { findEntryTerm } from '../arguments/evidence.ts'
 import { arrange, findVoters } from '../arguments/majorities.ts'
-import { explainMissingMessages, explainMissingReplies, hasEnded, isCut } from './delivery.ts'
+import { getServer, isCut } from '../subject/conditions.ts'
+import { explainMissingMessages, explainMissingReplies, hasEnded } from './delivery.ts'
 import { explainUncountedCopies, explainUnknownCommit } from './entry.ts'
 import { findCommittedTerm, holds } from './fate.ts'
 import {
@@ -188,7 +188,7 @@ function explainOldTerm(view: View, server: ServerViewModel): Point | null {
     ['BecameCandidate', 'TermAdopted'],
     (fact) => fact.server === informant.id && fact.term === term,
   )?.event
-  const causes = later.every((other) => isCut(view, other.id, id))
+  const causes = later.every((other) => isCut(view.frame, other.id, id))
     ? [say('linksInAreCut', { server: id, ...nameServers(later) })]
     : explainMissingMessages(view, informant, [server], {
         kinds: ['RequestVote', 'AppendEntries', 'InstallSnapshot'],
@@ -369,7 +369,7 @@ function describeAbsence(view: View, { id: server }: ServerViewModel, leader: Se
   const values = { server, leader: leader.id }
   if (leader.state !== 'up') return say('followsStoppedLeader', { ...values, state: leader.state })
   if (leader.role !== 'leader') return say('followsFormerLeader', values)
-  return isCut(view, leader.id, server) ? say('followsCutLeader', values) : null
+  return isCut(view.frame, leader.id, server) ? say('followsCutLeader', values) : null
 }
 
 /** Says what a follower lacks of its leader's log, or else of what is committed. */

@@ -3,7 +3,7 @@ import { type Claim, createClaimFactory } from '#content/narration/facts/claim.t
 import type { Reason } from '#content/reasons/reasons.ts'
 import type { LogIndex, ServerId } from '#core/base/ids.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { nameEntries } from '../beats/name-entries.ts'
 
 /** A reason, told with the servers and entries of one run. It holds only for correct Raft, within its assumptions. */
@@ -46,8 +46,6 @@ export interface Situation {
 export type Arguer = (situation: Situation) => Argument | null
 
 export const say = createClaimFactory(ARGUMENT_MESSAGES)
-
-export const getServer = ({ servers }: Frame, id: number) => servers[id - 1] as ServerViewModel
 
 /** Returns the values for a sentence about one of a server's entries. */
 export const nameEntry = (server: ServerId, index: number, frame: Frame) =>

@@ -1,14 +1,13 @@
 // The arguments that need no diagram, only this run's entries and terms.
 
 import { dequal } from 'dequal'
-import { compareLogRecency, currentLeader } from '#analysis/queries/cluster.ts'
+import { currentLeader } from '#analysis/queries/cluster.ts'
 import { remark } from '#content/narration/facts/claim.ts'
-import { hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
 import { type FactRecord, findRecord } from '#core/simulation/history/records.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { MAX_NAMED_COMMANDS, nameEntries, nameRange } from '../beats/name-entries.ts'
-import { type Arguer, getServer, nameEntry, type Situation, say } from './argument.ts'
+import { canBeElectedBy, getServer, hasEntryFromLaterTerm } from '../subject/conditions.ts'
+import { type Arguer, nameEntry, type Situation, say } from './argument.ts'
 import { findEntryTerm, findOvertakenRequest, findReappliedIndex, hasEntry } from './evidence.ts'
 
 /** A log that is behind the voter's lacks the voter's last entry (§5.4.1). */
@@ -44,7 +43,7 @@ export const argueDeletion: Arguer = ({ records, frame }) => {
   const { server, leader, first, ownTerm: term, leaderTerm, removed = [] } = deletion
   // A delayed request can delete an entry that the leader of a later term commits without this follower.
   const { currentTerm } = getServer(frame, server)
-  if (frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)) return null
+  if (hasEntryFromLaterTerm(frame, currentTerm)) return null
   const values = { ...nameRange(removed, { first, last: first }, frame), server, leader, term, leaderTerm }
   return {
     claims: [say('hadConflictingEntry', values), say('deletionBreaksNoPromise', values)],
@@ -139,7 +138,7 @@ export const argueOlderEntry: Arguer = ({ records, frame }) => {
     (server) =>
       server.lastTerm > oldTerm &&
       hasEntry(server, { index, term: oldTerm }) === false &&
-      canWin(server, frame),
+      canBeElectedBy(server, frame.servers),
   )
   return {
     claims: [
@@ -154,10 +153,6 @@ export const argueOlderEntry: Arguer = ({ records, frame }) => {
     evidence: { servers: rival ? [leader.id, rival.id] : [leader.id], index },
   }
 }
-
-const canWin = (candidate: ServerViewModel, frame: Frame): boolean =>
-  listVoters(candidate.members).includes(candidate.id) &&
-  hasQuorum(candidate.members, (id) => compareLogRecency(candidate, getServer(frame, id)) >= 0)
 
 export const argueReplay: Arguer = ({ records, facts, frame }) => {
   for (const record of records) {

@@ -4,6 +4,7 @@ import type { AppendEntries } from '#core/raft/model/messages.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { getServer } from '../subject/conditions.ts'
 
 /** Returns the term of a server's entry, or `undefined` if the frame does not have it. */
 export const findEntryTerm = (server: ServerViewModel, index: number): number | undefined =>
@@ -38,7 +39,7 @@ export function findReappliedIndex({ fact, event }: FactRecord, facts: readonly 
 export function findOvertakenRequest({ fact, event }: FactRecord, frame: Frame): AppendEntries | null {
   const request = frame.lastEvent?.event === event ? frame.lastEvent.delivered?.message : undefined
   if (fact.kind !== 'MessageArrived' || request?.kind !== 'AppendEntries') return null
-  const { currentTerm, lastTerm, lastIndex } = frame.servers[request.to - 1] as ServerViewModel
+  const { currentTerm, lastTerm, lastIndex } = getServer(frame, request.to)
   const isOfSameTerm = currentTerm === request.term && lastTerm === request.term
   return isOfSameTerm && lastIndex > request.prevLogIndex + request.entries.length ? request : null
 }

@@ -11,12 +11,12 @@ import { type FactRecord, findRecord } from '#core/simulation/history/records.ts
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { hasStuckWrite } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { getServer, hasEntryFromLaterTerm } from '../subject/conditions.ts'
 import {
   type Arguer,
   type Argument,
   type Group,
   type GroupDiagram,
-  getServer,
   nameEntry,
   type Situation,
   say,
@@ -59,7 +59,7 @@ export const argueVictory: Arguer = (situation) => {
   if (!voters || !isMajority(record.fact.voters, voters)) return null
   const victory = record.fact
   // Delayed votes can elect a leader after a later one has committed, and it need not have those entries.
-  if (frame.servers.some(({ lastTerm }) => lastTerm > victory.term)) return argueSingleWinner(victory, voters)
+  if (hasEntryFromLaterTerm(frame, victory.term)) return argueSingleWinner(victory, voters)
   const commit = findLatestCommit(facts.filter(({ event }) => event < record.event))
   return (
     argueDespiteRefusal(victory, voters, situation) ??

@@ -27,6 +27,7 @@ import { describeOlderEntries } from '../status/replication.ts'
 import { describeStalledDisks } from '../status/tolerated-faults.ts'
 import { isDoomed } from '../status/unsettled.ts'
 import type { FactSubject } from '../subject/caption-subject.ts'
+import { getServer, isDurable, isInJointConsensus } from '../subject/conditions.ts'
 import { findUpdatedDetail, isOrdinaryProgress } from '../subject/describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../subject/group-facts.ts'
 import { isSummaryStillTrue } from '../subject/still-true.ts'
@@ -108,7 +109,7 @@ function describeAppend(
   if (fact.kind !== 'CommandAppended' || !isSummaryStillTrue(record, frame)) return null
   const [appended, uncommitted] = listFactClaims(fact).summary as [Claim, Claim]
   const [together] = summarizeFactGroup(groupSimilarFacts(record, neighbors, { frame, facts }))
-  const isCutOff = !canServerReachQuorum(frame, frame.servers[fact.server - 1] as ServerViewModel)
+  const isCutOff = !canServerReachQuorum(frame, getServer(frame, fact.server))
   if (isCutOff && doGuaranteesHold(frame)) {
     const indexes = neighbors.flatMap(({ fact }) => (fact.kind === 'CommandAppended' ? fact.index : []))
     const range = { server: fact.server, first: Math.min(...indexes), last: Math.max(...indexes) }
@@ -134,7 +135,7 @@ function describeSending({ messages = [] }: FactSubject, { frame }: PlaybackMome
   const newest = greatest(requests, (a, b) => a.last - b.last || a.first - b.first)
   if (newest === undefined) return null
   const { first, last } = newest
-  const leader = frame.servers[newest.from - 1] as ServerViewModel
+  const leader = getServer(frame, newest.from)
   const servers = [...new Set(requests.filter((request) => request.last === last).map(({ to }) => to))]
   const values = { leader: leader.id, servers, ...nameEntries({ server: leader.id, first, last }, frame) }
   const asksAll = leader.peers.length > 1 && leader.peers.every(({ id }) => servers.includes(id))
@@ -174,7 +175,7 @@ function describeStoring(
   const followers = frame.servers.filter(({ id }) => servers.includes(id))
   const entries = nameEntries(fact, frame)
   const values = { servers, count: servers.length, leader: fact.leader, ...entries }
-  const isWriting = followers.some(({ writing }) => writing !== null && writing.durableIndex < fact.last)
+  const isWriting = followers.some((follower) => !isDurable(follower, fact.last))
   // A late request may already say that its entries are committed. One event then has two stages: the follower
   // stores the entries, and then learns of the commit. Between the two, do not say that it cannot apply them.
   // Nor once the leader has applied them, which happens under this caption if its commits are summed up later.
@@ -182,7 +183,7 @@ function describeStoring(
     (id) => (moment.wholeFrame.servers[id - 1]?.lastApplied ?? 0) < fact.first,
   )
   const headline = say(isWriting ? 'writeBeforeReplying' : 'storeAndReply', values)
-  const leader = frame.servers[fact.leader - 1] as ServerViewModel
+  const leader = getServer(frame, fact.leader)
   if (leader.state !== 'up')
     return [headline, say('serversAreStopped', { ...nameServers([leader]), state: leader.state })]
   const peers = servers.filter((id) => !canSendMessage(frame, id, fact.leader))
@@ -223,7 +224,7 @@ function describeCommit(subject: FactSubject, moment: PlaybackMoment): Claim[] |
  * count would mislead: around a membership change, or with a single voter.
  */
 function countCopies(fact: FactOfKind<'Committed'>, commands: FactGroup['commands'], frame: Frame) {
-  const { members } = frame.servers[fact.server - 1] as ServerViewModel
+  const { members } = getServer(frame, fact.server)
   const hasSameVoters = !isInJointConsensus(members) && members.index < fact.first
   if (commands.length === 0 || !hasSameVoters || members.voters.length === 1) return null
   return {
@@ -271,7 +272,7 @@ export function describeStuckWrite(id: ServerId, frame: Frame, first?: number): 
   const { lastIndex: last, members, peers } = leader
   const hasCopy = (voter: number, index: number) =>
     voter === id
-      ? leader.writing === null || leader.writing.durableIndex >= index
+      ? isDurable(leader, index)
       : peers.some((peer) => peer.id === voter && peer.matchIndex >= index)
   const countCopies = (index: number) =>
     countVotersTowardQuorum(members, frame.settings, (voter) => hasCopy(voter, index))
@@ -306,6 +307,3 @@ function describeFaultsOf(
       : say('serversAreStopped', { ...nameServers(servers), state }),
   )
 }
-
-/** Whether a configuration needs a majority of both the old and the new voters (§6). */
-const isInJointConsensus = ({ next }: ServerViewModel['members']): boolean => next !== null

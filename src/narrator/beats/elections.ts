@@ -25,6 +25,7 @@ import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { doGuaranteesHold } from '../status/cluster-status.ts'
 import type { FactSubject } from '../subject/caption-subject.ts'
+import { getServer, isInJointConsensus } from '../subject/conditions.ts'
 import { listCurrentClaims } from '../subject/describe-caption.ts'
 import { groupSimilarFacts, listServersWith } from '../subject/group-facts.ts'
 import type { Describers } from './describer.ts'
@@ -112,8 +113,6 @@ type Ballot = RecordOf<'VoteGranted' | 'VoteRefused'>
 const MAX_LOOKBACK = 200
 
 const ONE_VOTE_RULE = remark('Each server has one vote per term.')
-
-const getServer = ({ servers }: Frame, id: number) => servers[id - 1] as ServerViewModel
 
 function describeTimeout({ record }: FactSubject, moment: PlaybackMoment): Claim[] | null {
   if (!('server' in record.fact)) return null
@@ -302,7 +301,7 @@ function describeVictory({ record }: FactSubject, moment: PlaybackMoment): Claim
   const servers = values.voters.filter((voter) => wasAskedAgain(voter, fact, moment))
   return [
     headline,
-    say(members.next === null ? 'wonWithVotes' : 'wonJointVotes', values),
+    say(isInJointConsensus(members) ? 'wonJointVotes' : 'wonWithVotes', values),
     ...(servers.length > 0 ? [say('askedAgain', { server, term, servers })] : []),
     ...listSurprises(fact, moment),
   ]

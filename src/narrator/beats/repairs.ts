@@ -8,9 +8,10 @@ import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { msg } from '#core/i18n/translate.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
 import { doGuaranteesHold } from '../status/cluster-status.ts'
 import type { FactSubject } from '../subject/caption-subject.ts'
+import { getServer, hasEntryFromLaterTerm } from '../subject/conditions.ts'
 import { describePartialApplying } from './applying.ts'
 import type { Describers } from './describer.ts'
 import { nameEntries, nameRange } from './name-entries.ts'
@@ -88,7 +89,7 @@ function describeRequest(
     ({ id, currentTerm }) => id === leader && currentTerm === term,
   )
   const headline = isStillLeader ? sending : say('requestWasInFlight', values)
-  const { role, currentTerm: oldTerm } = frame.servers[server - 1] as ServerViewModel
+  const { role, currentTerm: oldTerm } = getServer(frame, server)
   if (role === 'leader') return [headline, say('stillLeadsOldTerm', { ...values, oldTerm })]
   const change = records[1]?.fact
   const reason = say(change?.kind === 'TermAdopted' ? 'followsNewerTerm' : 'isInLeadersTerm', values)
@@ -163,9 +164,8 @@ function describeDeletion(subject: FactSubject, moment: PlaybackMoment): Claim[]
   const headline = say('deletesConflict', values)
   // Do not call the entries uncommitted if that may be false. A delayed request can delete an entry that the
   // leader of a later term has committed without this follower.
-  const { currentTerm } = frame.servers[server - 1] as ServerViewModel
-  const mayBeCommitted =
-    frame.highestCommitIndex >= first && frame.servers.some(({ lastTerm }) => lastTerm > currentTerm)
+  const { currentTerm } = getServer(frame, server)
+  const mayBeCommitted = frame.highestCommitIndex >= first && hasEntryFromLaterTerm(frame, currentTerm)
   const losses = listStatements(
     describeGroups(subject, moment).filter(({ fact }) => fact.kind === 'CommandLost'),
   )

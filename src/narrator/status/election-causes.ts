@@ -6,7 +6,8 @@ import { type Claim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { StateClaimId } from '#content/narration/facts/state-claims.ts'
 import type { ServerId } from '#core/base/ids.ts'
 import { getLongestLatency } from '#core/simulation/model/settings.ts'
-import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import type { Frame } from '#engine/protocol/protocol.ts'
+import { getServer, isCut } from '../subject/conditions.ts'
 import { type Explanation, nameLinks } from './problem.ts'
 import { listRemovedCandidates, suggestTiming } from './remedies.ts'
 import { areSplitVotesMereChance } from './timing.ts'
@@ -130,24 +131,21 @@ const describeRepetition = (finding: Claim, remedy: Claim | null): Explanation =
  * Explains elections that repeat because messages from `from` do not reach `to`. Two servers that cannot hear
  * each other and keep winning get their own headline. Returns `null` if `to` hears everyone again.
  */
-function describeCutLink(
-  { from, to, recentWinners }: StandingCause,
-  { cuts, servers, highestCommitIndex }: Frame,
-): Explanation | null {
+function describeCutLink({ from, to, recentWinners }: StandingCause, frame: Frame): Explanation | null {
+  const { cuts, highestCommitIndex } = frame
   const unheardServers = cuts.flatMap(([sender, recipient]) => (recipient === to ? sender : []))
   if (unheardServers.length === 0) return null
   const pair = { servers: [from, to].sort((a, b) => a - b) }
   const isOnlyCutLink = cuts.flat().every((id) => pair.servers.includes(id))
-  const isCutBothWays = cuts.some(([sender, recipient]) => sender === to && recipient === from)
+  const isCutBothWays = isCut(frame, to, from)
   // The one whose log has fallen behind can still depose the other, but may never win again (§5.4.1).
-  const areLogsEqual =
-    compareLogRecency(servers[from - 1] as ServerViewModel, servers[to - 1] as ServerViewModel) === 0
+  const areLogsEqual = compareLogRecency(getServer(frame, from), getServer(frame, to)) === 0
   const doBothKeepWinning =
     areLogsEqual &&
     new Set(recentWinners).size === 2 &&
     recentWinners.every((id) => pair.servers.includes(id))
   // Each election that it loses leaves the race open to the servers that reach both.
-  const endsByItself = (servers[to - 1] as ServerViewModel).lastIndex < highestCommitIndex
+  const endsByItself = getServer(frame, to).lastIndex < highestCommitIndex
   const remedy = isOnlyCutLink
     ? stateClaim(endsByItself ? 'thirdServerWillWin' : 'restoreLinkToSettle', pair)
     : stateClaim('healToSettle')

@@ -8,6 +8,7 @@ import {
 import { listOneWayLinks, listServersWithQuorum, type OneWayLinks } from '#analysis/queries/obstacles.ts'
 import { type Claim, remark, stateClaim } from '#content/narration/facts/claim.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
+import { isInJointConsensus } from '../subject/conditions.ts'
 import { describeLoss } from './election-causes.ts'
 import { describeLogs } from './log-differences.ts'
 import {
@@ -35,7 +36,7 @@ export function describeLeadership(frame: Frame): Claim {
     return stateClaim(hasMajority ? 'rivals' : 'rivalsWithoutMajority', nameServers(leaders))
   const values = { server: leader.id }
   if (hasMajority) return stateClaim('leads', values)
-  if (leader.members.next !== null) return stateClaim('leadsWithoutJointMajority', values)
+  if (isInJointConsensus(leader.members)) return stateClaim('leadsWithoutJointMajority', values)
   return stateClaim(listOneWayLinks(frame).length === 0 ? 'leadsWithoutMajority' : 'leadsOneWay', values)
 }
 

@@ -12,6 +12,7 @@ import { isVoter, listMembers } from '#core/raft/model/configuration.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { isInJointConsensus } from '../subject/conditions.ts'
 import { areTimeoutsTooTight, chooseTimingRemedy, NORMAL_CLOCK_RATE } from './timing.ts'
 
 /** `fixTiming` stands for whichever remedy `chooseTimingRemedy` picks. */
@@ -121,12 +122,13 @@ export function doesChangeNeedCommand(frame: Frame): boolean {
   const { servers, clients, settings, highestCommitIndex } = frame
   const members = findServerWithCurrentMembership(servers)?.members
   if (members === undefined) return false
-  const { index, next } = members
   const isRequested = clients.some(({ pending }) =>
     pending.some(({ command }) => MEMBERSHIP_COMMANDS.includes(command.kind)),
   )
   const isUnfinished =
-    index > highestCommitIndex || next !== null || (isRequested && settings.changeAfterOwnEntry)
+    members.index > highestCommitIndex ||
+    isInJointConsensus(members) ||
+    (isRequested && settings.changeAfterOwnEntry)
   if (!isUnfinished || isWriteComing(frame)) return false
   // Any other leader will be deposed, and its successor starts without an entry of its own, apart from the no-op.
   const leader = listLeaders(servers).find(({ currentTerm }) =>
@@ -172,9 +174,10 @@ function listRemediesForLeader(frame: Frame): RemedyKind[] {
  */
 function mustNameServers(asked: readonly RemedyKind[], frame: Frame): boolean {
   if (asked.includes('resetClocks')) return listWrongClocks(frame).length > 1
-  const { voters, next } = clusterConfiguration(frame.servers)
-  // During joint consensus (`next` is set), it matters which server is restarted.
-  const countsTowardMajority = ({ id }: ServerViewModel) => next === null && voters.includes(id)
+  const members = clusterConfiguration(frame.servers)
+  // During joint consensus, it matters which server is restarted.
+  const countsTowardMajority = ({ id }: ServerViewModel) =>
+    !isInJointConsensus(members) && members.voters.includes(id)
   return (
     asked.includes('restart') &&
     frame.servers.some((server) => server.state === 'down' && !countsTowardMajority(server))

@@ -76,7 +76,8 @@ function describeWaitingChange({
   frame,
   mostUpToDate: { id, lastTerm, currentTerm },
 }: Cluster): Explanation[] {
-  if (lastTerm === currentTerm || !doesChangeNeedCommand(frame)) return []
+  const hasOwnEntry = lastTerm === currentTerm
+  if (hasOwnEntry || !doesChangeNeedCommand(frame)) return []
   const values = { leader: id }
   const findings = [stateClaim('needsOwnEntry', values)]
   const remedy = stateClaim('nextCommandEndsWait', values)

@@ -2,7 +2,7 @@
 // This file rewrites them to fit the current frame. After a commit, for example, the detail says whether Raft's
 // guarantee applies to this run. Usually only the detail changes.
 
-import { canServerReachQuorum, compareLogRecency, runningLeaders } from '#analysis/queries/cluster.ts'
+import { canServerReachQuorum, runningLeaders } from '#analysis/queries/cluster.ts'
 import { findHeartbeatSender } from '#analysis/queries/obstacles.ts'
 import { getSides } from '#analysis/queries/partition.ts'
 import {
@@ -17,11 +17,12 @@ import { summarizePartition } from '#content/narration/facts/world.ts'
 import type { LogIndex, ServerId, Term } from '#core/base/ids.ts'
 import { isBugEffectActive } from '#core/bugs/bugs.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
-import { hasQuorum, isVoter } from '#core/raft/model/configuration.ts'
+import { hasQuorum } from '#core/raft/model/configuration.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '#engine/protocol/storage.ts'
+import { canBeElectedBy, hasEntryFromLaterTerm, isDurable, isInJointConsensus } from './conditions.ts'
 import { findServer, isSummaryStillTrue } from './still-true.ts'
 import { isCommandUnseen } from './unseen-commands.ts'
 
@@ -62,8 +63,8 @@ function isBeingCopied(id: ServerId, detail: Claim, frame: Frame): boolean {
   const leader = findServer(frame, id)
   if (!isOrdinaryProgress(detail)) return false
   if (leader === undefined || isBugEffectActive(frame.settings, 'shrinksQuorum')) return false
-  const isInJointConsensus = leader.members.next !== null
-  return !isInJointConsensus && leader.members.voters.length > 1 && canServerReachQuorum(frame, leader)
+  const { members } = leader
+  return !isInJointConsensus(members) && members.voters.length > 1 && canServerReachQuorum(frame, leader)
 }
 
 /** Whether a sentence about a new entry only says how far its replication has got. */
@@ -141,19 +142,18 @@ function describeGuarantee(
 function describeReplication(entry: { server: ServerId; index: LogIndex; term: Term }, frame: Frame): Claim {
   const { index, term } = entry
   const leader = findServer(frame, entry.server) as ServerViewModel
-  const { id, members, writing, stalledUntil } = leader
+  const { id, members, stalledUntil } = leader
   // A later leader may have replicated, committed or replaced the entry, so describe the old leader instead.
   // If it is cut off from a majority, say so. Otherwise, say only that another leader was elected.
   const hasLaterLeader =
-    frame.servers.some(({ lastTerm }) => lastTerm > term) ||
+    hasEntryFromLaterTerm(frame, term) ||
     runningLeaders(frame.servers).some(({ currentTerm }) => currentTerm > term)
   if (hasLaterLeader)
     return canServerReachQuorum(frame, leader)
       ? CAPTION_UPDATES.leaderWasSuperseded(id)
       : CAPTION_UPDATES.leaderLacksMajority(id)
   // Unless it writes in parallel, a leader sends an entry only once the entry is on its own disk.
-  const isUnwritten = writing !== null && writing.durableIndex < index
-  if (isUnwritten && !frame.settings.parallelWrite)
+  if (!isDurable(leader, index) && !frame.settings.parallelWrite)
     return stalledUntil === null ? CAPTION_UPDATES.entryAwaitsDisk : CAPTION_UPDATES.entryAwaitsStalledDisk
   // Counting the copies below relies on Log Matching. If that is violated, say only that the entry is uncommitted.
   if (frame.violation?.kind === 'LogMatching') return CAPTION_UPDATES.entryIsUncommitted
@@ -165,15 +165,6 @@ function describeReplication(entry: { server: ServerId; index: LogIndex; term: T
   // The entry can be lost only if the servers without it can elect a leader (§5.4.1). They may be too few
   // even though the entry is not on a majority, as when each side is half of the cluster.
   const others = frame.servers.filter((server) => !holders.includes(server))
-  return canElectLeaderAmong(others) ? CAPTION_UPDATES.entryCanBeLost : CAPTION_UPDATES.entryIsUncommitted
+  const canOthersElect = others.some((candidate) => canBeElectedBy(candidate, others))
+  return canOthersElect ? CAPTION_UPDATES.entryCanBeLost : CAPTION_UPDATES.entryIsUncommitted
 }
-
-/** Whether one of these servers could win an election with their votes alone. */
-const canElectLeaderAmong = (servers: readonly ServerViewModel[]): boolean =>
-  servers.some(
-    (candidate) =>
-      isVoter(candidate.members, candidate.id) &&
-      hasQuorum(candidate.members, (id) =>
-        servers.some((voter) => voter.id === id && compareLogRecency(candidate, voter) >= 0),
-      ),
-  )

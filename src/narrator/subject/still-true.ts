@@ -12,7 +12,9 @@ import { PRE_VOTE_RULE } from '#core/raft/model/election-facts.ts'
 import { HOLD_DELAY, isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
+import { findTermAt } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { hasEntryFromLaterTerm, isCut } from './conditions.ts'
 
 /**
  * Whether a fact's summary is true in `frame`, so that its caption may keep the present tense. "S1 is a candidate" must
@@ -292,7 +294,7 @@ function isCommitStillHeld(
   // that wording is true of a committed entry.
   if (index <= frame.highestCommitIndex) return alreadyCommitted === true
   // Once a later leader has written entries, a log's length does not show whether it has this one.
-  if (frame.servers.some(({ lastTerm }) => lastTerm > leader.currentTerm)) return 'unknown'
+  if (hasEntryFromLaterTerm(frame, leader.currentTerm)) return 'unknown'
   return trueOrUnknown(
     hasQuorum(leader.members, (voter) => (findServer(frame, voter)?.lastIndex ?? 0) >= index),
   )
@@ -322,16 +324,7 @@ function appendRefusalHolds(
   }
   if (why.kind === 'LogTooShort') return follower.lastIndex < why.prevLogIndex
   const { index: conflictIndex, ownTerm } = why
-  return trueOrUnknown(findRecentTerm(follower, conflictIndex) === ownTerm)
-}
-
-/**
- * Returns the term of a server's entry, or `undefined` unless the entry is among the last few, which `tailTerms`
- * covers.
- */
-function findRecentTerm({ tailTerms, lastIndex }: ServerViewModel, index: number): number | undefined {
-  const firstTailIndex = lastIndex - tailTerms.length + 1
-  return tailTerms[index - firstTailIndex]
+  return trueOrUnknown(findTermAt(follower, conflictIndex) === ownTerm)
 }
 
 /** Returns a server's state in a frame, or `undefined` if it has not been added yet. */
@@ -341,5 +334,3 @@ export const findServer = ({ servers }: Frame, id: ServerId): ServerViewModel | 
 const isCurrentLeader = ({ servers }: Frame, id: ServerId): boolean => currentLeader(servers)?.id === id
 const serversIn = ({ topology }: Frame, site: string): readonly ServerId[] =>
   topology.sites.find(({ name }) => name === site)?.servers ?? []
-const isCut = ({ cuts }: Frame, from: ServerId, to: ServerId): boolean =>
-  cuts.some(([a, b]) => a === from && b === to)
