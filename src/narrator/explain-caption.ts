@@ -51,8 +51,8 @@ export function explainCaption(
   const feature = records[0] && findSwitchedFeature(records[0].fact)
   if (feature?.id === id && !feature.isOn)
     return { ...answer, caveat: t('This is now switched off. With it on:') }
-  const argument =
-    capabilities.areRulesKnown && findArgument(id, { frame, facts, records, claims: caption.claims })
+  if (!capabilities.areRulesKnown) return answer
+  const argument = findArgument(id, { frame, facts, records, claims: caption.claims })
   // An argument without a diagram is about the last event's entry, and a step may be about another.
   return argument && (named === undefined || argument.diagram) ? { ...answer, argument } : answer
 }

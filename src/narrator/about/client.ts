@@ -53,9 +53,10 @@ const TOLD_CLAIMS = {
 export function listClientPoints(view: View, client: ClientViewModel, rows: readonly CommandRow[]): Points {
   const leader = currentLeader(view.frame.servers)
   const isMistaken =
-    view.followsRules && leader !== null && client.leader !== null && client.leader !== leader.id
+    view.conformance === 'correct' && leader !== null && client.leader !== null && client.leader !== leader.id
   const unanswered = rows.flatMap(({ attempts }) => attempts.slice(-1)).filter(({ hasResult }) => !hasResult)
-  const hasFate = (id: Claim['id']) => view.followsRules && unanswered.some(({ fate }) => fate?.id === id)
+  const hasFate = (id: Claim['id']) =>
+    view.conformance === 'correct' && unanswered.some(({ fate }) => fate?.id === id)
   const promises = describePromises(view, client)
   const startsWithPromises =
     unanswered.length === 0 || promises.claims.some((claim) => claim && claim.id === 'promiseIsBroken')
@@ -66,7 +67,8 @@ export function listClientPoints(view: View, client: ClientViewModel, rows: read
     startsWithPromises && promises,
     commands.length > 0 &&
       point(isLost ? 'lostWrite' : 'noReply', say('lacksResults', { client: client.id, commands })),
-    view.followsRules && unanswered.map((attempt) => explainSilence(view, attempt)).find((found) => found),
+    view.conformance === 'correct' &&
+      unanswered.map((attempt) => explainSilence(view, attempt)).find((found) => found),
     hasFate('commandIsDoomed') &&
       point(
         'lostWrite',
@@ -142,15 +144,16 @@ function describePromises(view: View, { id: client, done }: ClientViewModel): Po
   const answers = view.facts.flatMap(({ fact }) =>
     fact.kind === 'ClientAnswered' && fact.client === client && isPromise(fact) ? fact.command : [],
   )
-  if (!view.isSafe)
+  if (view.conformance === 'unsafe')
     return point(
-      view.areRulesKnown ? 'contradiction' : 'reply',
+      'contradiction',
+      describeBrokenPromise(view, client, answers) ?? say('promisesAreUnsure', { client }),
+    )
+  if (view.conformance === 'unknown')
+    return point(
+      'reply',
       describeBrokenPromise(view, client, answers) ??
-        (view.areRulesKnown
-          ? say('promisesAreUnsure', { client })
-          : remark(
-              'Whether an acknowledged write stays safe depends on the program that these servers run.',
-            )),
+        remark('Whether an acknowledged write stays safe depends on the program that these servers run.'),
     )
   // The records and the client's list may both have dropped the earliest answers.
   const isComplete =

@@ -41,12 +41,9 @@ export function listEntryPoints(
   futures?: Futures,
 ): Points {
   const fate = findFate(view, entry)
-  if (!view.followsRules || fate === 'unknown') return [reportEntry(view, server, entry, futures)]
-  const term = entry.term < server.currentTerm && {
-    ...nameEntry(view, entry),
-    server: server.id,
-    currentTerm: server.currentTerm,
-  }
+  if (view.conformance !== 'correct' || fate === 'unknown') return [reportEntry(view, server, entry, futures)]
+  const isFromEarlierTerm = entry.term < server.currentTerm
+  const values = { ...nameEntry(view, entry), server: server.id, currentTerm: server.currentTerm }
   const replacement = explainReplacement(view, server, entry)
   // After that, there is no room for both the fate and the leader's count.
   const [first, ...others] = listFatePoints()
@@ -57,7 +54,7 @@ export function listEntryPoints(
     replacement,
     first && { ...first, claims: first.claims.toSpliced(1, 0, describeKind(view, server, entry)) },
     ...others,
-    term && point('leader.append', say('entryKeepsTerm', term)),
+    isFromEarlierTerm && point('leader.append', say('entryKeepsTerm', values)),
   ]
 
   function listFatePoints(): Points {
@@ -79,12 +76,13 @@ export function listEntryPoints(
 
 /** Says only what has happened to an entry, without arguing from Raft's rules. */
 function reportEntry(view: View, server: ServerViewModel, entry: Entry, futures: Futures | undefined): Point {
-  const committedTerm = entry.index <= view.commitIndex && findCommittedTerm(view, entry.index)
+  const committedTerm = entry.index <= view.commitIndex ? findCommittedTerm(view, entry.index) : undefined
+  const isIndexTaken = !!committedTerm && committedTerm !== entry.term
   return point(
     chooseFateReason(view, entry),
     describeFate(view, entry, { canBeLost: !!futures?.overwriter }),
     describeHolders(view, entry) ?? say('hasEntryNow', { ...nameEntry(view, entry), server: server.id }),
-    !!committedTerm && committedTerm !== entry.term && describeConflict(view, entry),
+    isIndexTaken && describeConflict(view, entry),
   )
 }
 
@@ -244,7 +242,7 @@ function explainUncommitted(
   const { servers } = view.frame
   const values = nameEntry(view, entry)
   const leader = listLeaders(servers).find((other) => holds(view, other, entry))
-  const overwriter = findFate(view, entry) === 'open' && futures?.overwriter
+  const overwriter = findFate(view, entry) === 'open' ? futures?.overwriter : null
   const fate = describeFate(view, entry, { canBeLost: !!overwriter })
   const rival = findLeaderWithout(view, entry)
   if (rival && rival.currentTerm > entry.term)

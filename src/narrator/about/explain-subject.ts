@@ -26,7 +26,7 @@ import { listMessagePoints } from './message.ts'
 import { listMissingEntryPoints } from './missing-entry.ts'
 import { listServerPoints } from './server.ts'
 import { describeInstall, listStateMachinePoints } from './state-machine.ts'
-import { type Point, type Points, point, say, toView, type View } from './view.ts'
+import { isSafe, type Point, type Points, point, say, toView, type View } from './view.ts'
 
 /** The answer to "Why?" about something that the user has pointed at. */
 export interface SubjectAnswer extends Partial<Pick<Argument, 'diagram' | 'evidence'>> {
@@ -67,7 +67,7 @@ export function explainSubject(
   if (server === undefined) return null
   if (subject.kind === 'entry') return explainPlace(view, subject, futures)
   if (subject.part === 'stateMachine') return assemble(listStateMachinePoints(view, server))
-  const isWaiting = view.followsRules && server.role !== 'leader'
+  const isWaiting = view.conformance === 'correct' && server.role !== 'leader'
   return assemble(listServerPoints(view, server), { keepsLast: isWaiting })
 }
 
@@ -82,14 +82,14 @@ function explainPlace(
   const term = subject.term ?? findEntryTerm(server, index) ?? findLikeliestTerm(view, index)
   const { snapshot } = server
   // In a trace, the same block stands for the entries from before its first line.
-  if (!view.areRulesKnown && index <= (snapshot?.lastCompactedIndex ?? 0))
+  if (view.conformance === 'unknown' && index <= (snapshot?.lastCompactedIndex ?? 0))
     return assemble([point('replication', remark('The trace does not show these entries.'))])
   if (
     snapshot !== null &&
     index <= snapshot.lastCompactedIndex &&
-    (!view.isSafe || term === findCommittedTerm(view, index))
+    (!isSafe(view) || term === findCommittedTerm(view, index))
   ) {
-    const fate = term !== undefined && describeFate(view, { index, term })
+    const fate = term === undefined ? null : describeFate(view, { index, term })
     return assemble([
       point(
         'snapshot.take',
@@ -116,7 +116,7 @@ function explainPlace(
   )
   const fate = findFate(view, entry)
   const isUncommitted = fate === 'open' || fate === 'everywhere' || fate === 'onMajority'
-  return answer && isHeld && isUncommitted && view.isSafe
+  return answer && isHeld && isUncommitted && isSafe(view)
     ? { ...answer, uncommitted: { index, term, mayBeLost: fate === 'open' } }
     : answer
 }
@@ -124,7 +124,7 @@ function explainPlace(
 /** Returns the term of the entry that an empty place stands for: the committed one, or that of the best log. */
 function findLikeliestTerm(view: View, index: number): number | undefined {
   const { servers } = view.frame
-  if (view.isSafe && index <= view.commitIndex) return findCommittedTerm(view, index)
+  if (isSafe(view) && index <= view.commitIndex) return findCommittedTerm(view, index)
   const leader = currentLeader(servers)
   const holders = servers.filter((server) => findEntryTerm(server, index) !== undefined)
   const best = holders.find((server) => server === leader) ?? greatest(holders, compareLogRecency)

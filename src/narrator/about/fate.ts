@@ -13,7 +13,7 @@ import { findVoters } from '../arguments/majorities.ts'
 import { nameRange } from '../beats/name-entries.ts'
 import { isDoomed } from '../status/unsettled.ts'
 import { hasEntryFromLaterTerm, isDurable } from '../subject/conditions.ts'
-import { findLast, nameServers, say, type View } from './view.ts'
+import { findLast, isSafe, nameServers, say, type View } from './view.ts'
 
 /** Identifies an entry in every log (§5.3). */
 export interface Entry {
@@ -30,11 +30,11 @@ export interface Entry {
  */
 export type Fate = 'committed' | 'everywhere' | 'onMajority' | 'doomed' | 'open' | 'unknown'
 
-/** Returns an entry's fate. Unless `view.isSafe`, it is only `committed`, `open` or `unknown`. */
+/** Returns an entry's fate. Unless the view `isSafe`, it is only `committed`, `open` or `unknown`. */
 export function findFate(view: View, entry: Entry): Fate {
-  const { commitIndex, isSafe, frame } = view
+  const { commitIndex, frame } = view
   const committedTerm = findCommittedTerm(view, Math.min(entry.index, commitIndex))
-  if (!isSafe) {
+  if (!isSafe(view)) {
     const isMarked = listHolders(view, entry).some((server) => server.commitIndex >= entry.index)
     if (isMarked || (entry.index <= commitIndex && committedTerm === entry.term)) return 'committed'
     return entry.index > commitIndex && view.isStateKnown ? 'open' : 'unknown'
@@ -67,9 +67,9 @@ export function holds(view: View, server: ServerViewModel, entry: Entry): boolea
   if (entry.index > server.lastIndex) return false
   const copy = server.entries.find(({ index }) => index === entry.index)
   if (copy && entry.own && !isSamePayload(copy.command, entry.own.command)) return false
-  if (view.isSafe && entry.index > server.commitIndex) return hasEntry(server, entry)
+  if (isSafe(view) && entry.index > server.commitIndex) return hasEntry(server, entry)
   const term =
-    findEntryTerm(server, entry.index) ?? (view.isSafe ? findCommittedTerm(view, entry.index) : undefined)
+    findEntryTerm(server, entry.index) ?? (isSafe(view) ? findCommittedTerm(view, entry.index) : undefined)
   return term === undefined ? undefined : term === entry.term
 }
 
@@ -143,7 +143,7 @@ export function describeFate(view: View, entry: Entry, { canBeLost = false } = {
   const values = nameEntry(view, entry)
   switch (findFate(view, entry)) {
     case 'committed':
-      return view.isSafe ? say('fateIsCommitted', values) : describeUnsafeCommit(view, entry)
+      return isSafe(view) ? say('fateIsCommitted', values) : describeUnsafeCommit(view, entry)
     case 'everywhere':
       return say('fateIsEverywhere', values)
     case 'onMajority':

@@ -27,9 +27,11 @@ export function listMessagePoints(view: View, id: MessageId): Points {
     isSameMessageId(other.id, id),
   )
   // The network works the same whatever rules the servers break.
-  const obstacle = flight && view.areRulesKnown && explainObstacle(view, flight)
-  if (obstacle) return [obstacle, view.followsRules && explainPurpose(view, flight)]
-  if (flight !== undefined && view.followsRules) return listFlightPoints(view, flight)
+  if (flight !== undefined && view.conformance !== 'unknown') {
+    const obstacle = explainObstacle(view, flight)
+    if (obstacle) return [obstacle, view.conformance === 'correct' && explainPurpose(view, flight)]
+    if (view.conformance === 'correct') return listFlightPoints(view, flight)
+  }
   const record = view.messages.findLast((other) => isSameMessageId(other, id))
   const known = flight?.message ?? record
   if (known === undefined) return [point('unreliableMessages', say('isNotSentNow', {}))]
@@ -53,7 +55,7 @@ const nameMessage = ({ kind, from, to }: Pick<MessageRecord, 'kind' | 'from' | '
   recipient: to,
 })
 
-function explainLoss({ followsRules }: View, record: MessageRecord): Point {
+function explainLoss(view: View, record: MessageRecord): Point {
   const { lossReason, kind, tone, from, to, entries } = record
   const wasDown = lossReason === 'ServerDown' || lossReason === 'ServerCrashed'
   const loss = say(
@@ -67,7 +69,7 @@ function explainLoss({ followsRules }: View, record: MessageRecord): Point {
       remark('The client only notices that no reply comes, and cannot tell whether its command ran.'),
     )
   const reason = lossReason === 'Cut' ? 'partition' : wasDown ? 'crash' : 'unreliableMessages'
-  if (!followsRules) return point(reason, loss)
+  if (view.conformance !== 'correct') return point(reason, loss)
   if (kind.endsWith('Reply'))
     return point(
       reason,

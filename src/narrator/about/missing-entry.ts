@@ -24,15 +24,15 @@ export function listMissingEntryPoints(view: View, server: ServerViewModel, entr
   const fate = point(
     'leader.commit',
     describeFate(view, entry),
-    view.followsRules &&
+    view.conformance === 'correct' &&
       findFate(view, entry) === 'committed' &&
       remark('A commit, and the client’s “done”, need only a majority.'),
   )
   const holders = point('leader.commit', describeHolders(view, entry))
-  const removal = view.followsRules && explainRemoval(view, server, entry)
+  const removal = view.conformance === 'correct' ? explainRemoval(view, server, entry) : null
   // Other logs may still hold an erased entry, so report its fate too.
   if (removal) return [removal, fate, holders]
-  const cause = view.followsRules ? explainLack(view, server, entry) : point('leader.send', lack)
+  const cause = view.conformance === 'correct' ? explainLack(view, server, entry) : point('leader.send', lack)
   // The rules that would bring an entry here are beside the point once it is doomed.
   return [findFate(view, entry) === 'doomed' ? { ...cause, reason: 'doomedEntry' } : cause, fate, holders]
 }
@@ -45,7 +45,7 @@ export function explainReplacement(view: View, server: ServerViewModel, entry: E
     REMOVALS,
     (fact) => fact.server === server.id && !!fact.removed?.some(isAtIndex),
   )?.fact
-  const old = fact?.kind === 'EntriesErased' && fact.removed?.find(isAtIndex)
+  const old = fact?.kind === 'EntriesErased' ? fact.removed?.find(isAtIndex) : undefined
   if (!old || old.term === entry.term) return null
   const { contents } = nameEntry(view, entry)
   const values = { ...nameEntry(view, old), entry: contents, entryTerm: entry.term, server: server.id }

@@ -38,15 +38,15 @@ export function predictArrival(view: View, message: ServerMessage, recipient: Se
   // A pre-vote only proposes its term, and a server that has a leader may disregard a candidate (Thesis §4.2.3).
   if (kind === 'PreVote' || (kind === 'RequestVote' && isLeaderStickinessEnabled(view.frame.settings)))
     return []
-  const getsNewVote = kind === 'RequestVote' && recipient.votedFor !== null
-  const newTerm =
-    term > recipient.currentTerm &&
-    point(
-      recipient.role === 'leader' ? 'stepDown' : 'server.higherTerm',
-      say('wouldTakeTerm', { ...values, term }),
-      getsNewVote && NEW_VOTE,
-    )
   const effect = predictEffect(view, message, recipient)
+  const bringsLaterTerm = term > recipient.currentTerm
+  if (!bringsLaterTerm) return [effect]
+  const getsNewVote = kind === 'RequestVote' && recipient.votedFor !== null
+  const newTerm = point(
+    recipient.role === 'leader' ? 'stepDown' : 'server.higherTerm',
+    say('wouldTakeTerm', { ...values, term }),
+    getsNewVote && NEW_VOTE,
+  )
   return recipient.role === 'follower' && !getsNewVote ? [effect, newTerm] : [newTerm, effect]
 }
 
@@ -90,8 +90,9 @@ function predictAppend(view: View, request: AppendEntries, server: ServerViewMod
     const term = findEntryTerm(server, index)
     return term === undefined ? null : { ...values, ...nameEntry(view, { index, term }) }
   }
-  const committed = Math.min(leaderCommit, last) > server.commitIndex && nameOwn(Math.min(leaderCommit, last))
-  const kept = server.lastIndex > last && nameOwn(last + 1)
+  const newCommitIndex = Math.min(leaderCommit, last)
+  const committed = newCommitIndex > server.commitIndex ? nameOwn(newCommitIndex) : null
+  const kept = server.lastIndex > last ? nameOwn(last + 1) : null
   return point(
     kept ? 'strayEntries' : committed ? 'appendEntries.commit' : 'leader.heartbeat',
     kept && say('wouldKeepEntries', kept),
@@ -132,9 +133,9 @@ function predictReply(
   if (peer === undefined) return null
   if (reply.kind === 'AppendEntriesReply') {
     const index = reply.lastNewEntryIndex
-    const entryTerm =
-      server.role === 'leader' && reply.success && index > peer.matchIndex && findEntryTerm(server, index)
-    if (!entryTerm) return null
+    const raisesMatchIndex = server.role === 'leader' && reply.success && index > peer.matchIndex
+    const entryTerm = findEntryTerm(server, index)
+    if (!raisesMatchIndex || !entryTerm) return null
     const copy = { ...values, ...nameEntry(view, { index, term: entryTerm }) }
     return point(
       'leader.success',

@@ -32,7 +32,7 @@ import { findLast, nameServers, type Point, type Points, point, say, type View }
 /** The last point is what the server waits for. */
 export function listServerPoints(view: View, server: ServerViewModel): Points {
   if (server.state !== 'up') return listStoppedPoints(view, server)
-  if (!view.followsRules) return listReportedPoints(view, server)
+  if (view.conformance !== 'correct') return listReportedPoints(view, server)
   if (server.role === 'leader') return listLeaderPoints(view, server)
   const listPoints = server.role === 'follower' ? listFollowerPoints : listCandidatePoints
   return [explainUnknownRemoval(view, server), ...listPoints(view, server)]
@@ -65,7 +65,7 @@ function listStoppedPoints(view: View, { id: server, state }: ServerViewModel): 
   const followers = view.frame.servers.filter(
     (other) => other.state === 'up' && other.role === 'follower' && other.leaderId === server,
   )
-  const voters = view.followsRules ? findVoters(server, view.frame) : null
+  const voters = view.conformance === 'correct' ? findVoters(server, view.frame) : null
   const silence = say(state === 'paused' ? 'isPausedUnannounced' : 'isDownUnannounced', { server })
   const isAlone = view.frame.servers.length === 1
   return [
@@ -78,7 +78,7 @@ function listStoppedPoints(view: View, { id: server, state }: ServerViewModel): 
           })
         : silence,
     ),
-    view.followsRules &&
+    view.conformance === 'correct' &&
       followers.length > 0 &&
       point('noLeader', say('areStillFollowing', { server, ...nameServers(followers) })),
     !isAlone &&
@@ -87,7 +87,7 @@ function listStoppedPoints(view: View, { id: server, state }: ServerViewModel): 
         'noMajority',
         say('stillCountsAsVoter', { server, total: voters.length, needed: majoritySize(voters) }),
       ),
-    view.followsRules &&
+    view.conformance === 'correct' &&
       state === 'down' &&
       point(
         'server.restart',
@@ -109,8 +109,9 @@ function listLeaderPoints(view: View, leader: ServerViewModel): Points {
     ]
   const hasQuorum = canServerReachQuorum(frame, leader)
   const absent = leader.peers.filter(({ id }) => !areConnected(frame, server, id))
-  const isWaiting = commitIndex < index
-  const uncounted = isWaiting && lastTerm === term && explainUncountedCopies(view, leader, { index, term })
+  const awaitsOwnEntry = commitIndex < index && lastTerm === term
+  const awaitsOlderEntry = commitIndex < index && lastTerm < term
+  const uncounted = awaitsOwnEntry ? explainUncountedCopies(view, leader, { index, term }) : null
   return [
     explainOldTerm(view, leader),
     !hasQuorum &&
@@ -120,7 +121,7 @@ function listLeaderPoints(view: View, leader: ServerViewModel): Points {
         !leader.leaderState?.transfer && say('acceptsAnyway', { server }),
       ),
     uncounted,
-    isWaiting && lastTerm < term && point('leader.ownTerm', say('mustCommitOwnEntry', { server, term })),
+    awaitsOlderEntry && point('leader.ownTerm', say('mustCommitOwnEntry', { server, term })),
     explainRole(view, leader),
     frame.servers.some(({ lastIndex }) => lastIndex > index) && WINNING,
     !uncounted && leader.leaderState !== null && explainRecords(view, leader),
@@ -214,16 +215,14 @@ function listCandidatePoints(view: View, candidate: ServerViewModel): Points {
   const { id: server } = candidate
   const isCutOff = !canServerReachQuorum(frame, candidate)
   const voters = findVoters(server, frame)
-  const cutOff =
-    isCutOff &&
-    point(
-      'futileCampaign',
-      voters
-        ? say('needsMoreInReach', { server, needed: majoritySize(voters), total: voters.length })
-        : say('cannotTellCut', { server }),
-    )
+  const cutOff = point(
+    'futileCampaign',
+    voters
+      ? say('needsMoreInReach', { server, needed: majoritySize(voters), total: voters.length })
+      : say('cannotTellCut', { server }),
+  )
   const retries = point('candidate.timeout', say('retriesUntilHeard', { server }))
-  if (candidate.role !== 'candidate') return [cutOff, explainRole(view, candidate), retries]
+  if (candidate.role !== 'candidate') return [isCutOff && cutOff, explainRole(view, candidate), retries]
   const role = explainRole(view, candidate)
   const refusals = explainRefusals(view, candidate)
   const ahead = frame.servers.filter(
@@ -234,7 +233,7 @@ function listCandidatePoints(view: View, candidate: ServerViewModel): Points {
     explainUnknownWinner(view, candidate) ??
       explainOldTerm(view, candidate) ??
       explainUncountedVotes(view, candidate),
-    cutOff,
+    isCutOff && cutOff,
     ...refusals,
     role && { ...role, claims: [...role.claims, describeMissedRival(view, candidate)] },
     refusals.length === 0 &&
@@ -335,23 +334,22 @@ function listFollowerPoints(view: View, follower: ServerViewModel): Points {
   // A crash or the end of a leadership is bigger news than a vote, and the end of a candidacy is not.
   const changes =
     role?.reason === 'server.restart' || role?.reason === 'stepDown' ? [role, vote] : [vote, role]
-  const following =
-    leader?.currentTerm === follower.currentTerm &&
-    !absence &&
-    point('follower.resetTimer', say('timerIsReset', { server, leader: leader.id }))
-  const timer = point(
-    'follower.timeout',
-    say(currentLeader(view.frame.servers) ? 'waitsForSilence' : 'waitsForOwnTimer', { server }),
-  )
+  const isFollowing = leader?.currentTerm === follower.currentTerm && !absence
+  const timer = isFollowing
+    ? point('follower.resetTimer', say('timerIsReset', { server, leader: leader.id }))
+    : point(
+        'follower.timeout',
+        say(currentLeader(view.frame.servers) ? 'waitsForSilence' : 'waitsForOwnTimer', { server }),
+      )
   const canStand = isVoter(members, server)
   return [
     !canStand && point('membership', say(isLearner(view, server) ? 'isLearning' : 'hasNoVote', { server })),
     explainOldTerm(view, follower),
     absence && point('noLeader', absence),
-    following && explainLag(view, follower, leader),
+    isFollowing && explainLag(view, follower, leader),
     ...changes,
     explainTerm(view, follower),
-    canStand && (following || timer),
+    canStand && timer,
   ]
 }
 

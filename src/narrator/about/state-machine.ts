@@ -9,7 +9,7 @@ import { findLast, type Point, type Points, point, say, type View } from './view
 /** Says how far a server's state machine has got, and what a read from it would give. */
 export function listStateMachinePoints(view: View, server: ServerViewModel): Points {
   const { id, state, role, lastApplied } = server
-  if (!view.followsRules)
+  if (view.conformance !== 'correct')
     return [point('server.apply', say('stateHasApplied', { server: id, count: lastApplied }))]
   if (state === 'down') return [point('replay', say('stateWasErased', { server: id }))]
   const { reads, followerReads } = view.frame.settings
@@ -41,7 +41,7 @@ const isRebuilding = (view: View, { id, lastApplied, commitIndex }: ServerViewMo
 function describeProgress(view: View, server: ServerViewModel): Point {
   const { id, lastApplied, lastIndex } = server
   const index = lastApplied + 1
-  const committedTerm = index <= view.commitIndex && findCommittedTerm(view, index)
+  const committedTerm = index <= view.commitIndex ? findCommittedTerm(view, index) : undefined
   const hasEntry = committedTerm ? holds(view, server, { index, term: committedTerm }) : undefined
   if (committedTerm && hasEntry !== undefined && index > server.commitIndex)
     return point(
@@ -51,8 +51,9 @@ function describeProgress(view: View, server: ServerViewModel): Point {
         say('stateLagsBy', { server: id, count: lastApplied, total: view.commitIndex }),
       ...(hasEntry ? explainUnknownCommit(view, server, { index, term: committedTerm }).claims.slice(1) : []),
     )
-  const term = index <= lastIndex && index > server.commitIndex && findEntryTerm(server, index)
-  if (term)
+  const awaitsCommit = index <= lastIndex && index > server.commitIndex
+  const term = findEntryTerm(server, index)
+  if (awaitsCommit && term)
     return point(
       'server.apply',
       say('stateAwaitsCommit', { ...nameEntry(view, { index, term }), server: id }),

@@ -16,12 +16,14 @@ import { doGuaranteesHold } from '../status/cluster-status.ts'
 export interface View extends Pick<PlaybackMoment, 'frame' | 'facts' | 'messages' | 'now'> {
   /** The highest index that is committed in the part of the run that has been shown. */
   readonly commitIndex: number
-  /** Whether the servers are the simulator's, and not a trace's or a learner's. */
-  readonly areRulesKnown: boolean
-  /** Whether Raft's safety guarantees hold, so that an entry has a fate. */
-  readonly isSafe: boolean
-  /** Whether every server also follows every rule, so that a rule explains what it did and predicts what it will do. */
-  readonly followsRules: boolean
+  /**
+   * How closely the servers keep to Raft.
+   * - `correct`: they follow every rule, so a rule explains what a server did and predicts what it will do.
+   * - `safeBug`: they have or had a bug, but the safety guarantees still hold, so an entry has a fate.
+   * - `unsafe`: an unsafe setting or a broken assumption has voided the guarantees.
+   * - `unknown`: they run a trace's or a learner's code.
+   */
+  readonly conformance: 'correct' | 'safeBug' | 'unsafe' | 'unknown'
   /** Whether the clients and the commits are known. A trace may lack them. */
   readonly isStateKnown: boolean
 }
@@ -39,13 +41,10 @@ export const say = createClaimFactory(ABOUT_MESSAGES)
 
 export const point = (reason: ReasonId, ...claims: Point['claims']): Point => ({ reason, claims })
 
-export function toView(moment: PlaybackMoment, { areRulesKnown, isStateKnown }: RunCapabilities): View {
+export function toView(moment: PlaybackMoment, capabilities: RunCapabilities): View {
   const { frame, wholeFrame, facts, now } = moment
   const hidden = wholeFrame.lastEvent?.facts.slice(frame.lastEvent?.facts.length) ?? []
   const hiddenCommit = hidden.find((fact) => fact.kind === 'Committed')
-  const isSafe = areRulesKnown && doGuaranteesHold(frame)
-  const hasBug =
-    BUG_IDS.some((id) => frame.settings[id]) || facts.some(({ fact }) => fact.kind === 'BugTriggered')
   return {
     frame,
     facts,
@@ -55,12 +54,25 @@ export function toView(moment: PlaybackMoment, { areRulesKnown, isStateKnown }: 
     commitIndex: hiddenCommit
       ? (hiddenCommit.committedBefore ?? hiddenCommit.first - 1)
       : frame.highestCommitIndex,
-    areRulesKnown,
-    isSafe,
-    followsRules: isSafe && !hasBug,
-    isStateKnown,
+    conformance: findConformance(moment, capabilities),
+    isStateKnown: capabilities.isStateKnown,
   }
 }
+
+function findConformance(
+  { frame, facts }: PlaybackMoment,
+  { areRulesKnown }: RunCapabilities,
+): View['conformance'] {
+  if (!areRulesKnown) return 'unknown'
+  if (!doGuaranteesHold(frame)) return 'unsafe'
+  const hasBug =
+    BUG_IDS.some((id) => frame.settings[id]) || facts.some(({ fact }) => fact.kind === 'BugTriggered')
+  return hasBug ? 'safeBug' : 'correct'
+}
+
+/** Whether Raft's safety guarantees hold in a view. */
+export const isSafe = ({ conformance }: View): boolean =>
+  conformance === 'correct' || conformance === 'safeBug'
 
 /** Returns the latest record of some kinds of fact that matches, as far as the records go back. */
 export const findLast = <Kind extends FactKind>(

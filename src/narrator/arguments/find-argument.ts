@@ -39,4 +39,4 @@ const ARGUERS: Readonly<Partial<Record<ReasonId, Arguer>>> = {
 
 /** Returns a reason's argument about a run of the built-in Raft, or `null` if only the general reason holds there. */
 export const findArgument = (id: ReasonId, situation: Situation): Argument | null =>
-  (doGuaranteesHold(situation.frame) && ARGUERS[id]?.(situation)) || null
+  doGuaranteesHold(situation.frame) ? (ARGUERS[id]?.(situation) ?? null) : null

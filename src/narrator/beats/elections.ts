@@ -133,11 +133,11 @@ function describeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[]
   const headline = say('raisesTerm', values)
   // A follower's timeout has had its own stage, unless this one stands in for both.
   const needsCause = isSummary || (!isFollowerTimeout(fact) && servers.length === 1)
-  const cause =
-    needsCause &&
-    (findNoQuorumWarning(frame) ??
+  const cause = needsCause
+    ? (findNoQuorumWarning(frame) ??
       explainTimeouts(neighbors, moment) ??
       describeGroups(subject, moment)[0]?.detail)
+    : null
   if (isSummary) return cause ? [headline, cause] : [headline]
   const outlook = canServerReachQuorum(frame, candidate) ? [] : [say('candidateLacksMajority', values)]
   const details = [...(cause ? [cause] : []), say('asksForVotes', values), ...outlook]

@@ -215,7 +215,8 @@ export class Account implements SimulationObserver {
     const { event } = this.world
     const cluster = summarizeCluster(this.world)
     const isCutOff = cluster.servers.some((own) => own.id === server && !canServerReachQuorum(cluster, own))
-    const start = (why === 'PreVotes' && this.preVoteStarts.get(server)) || this.positionBeforeEvent()
+    const preVoteStart = why === 'PreVotes' ? this.preVoteStarts.get(server) : undefined
+    const start = preVoteStart ?? this.positionBeforeEvent()
     this.campaigns.push({ event, server, term, start, isCutOff })
     this.noteVotedFor(this.serverOf(server))
   }

@@ -61,7 +61,7 @@ function listCommands(account: Account): { named: NamedCommand; fate: Fate | nul
     return operations.flatMap((operation) => {
       const { serial, command } = operation
       if (command.kind === 'OpenSession') return []
-      const attempts = (client === MANUAL_CLIENT_ID && equals.get(JSON.stringify(command))) || [operation]
+      const attempts = client === MANUAL_CLIENT_ID ? (equals.get(JSON.stringify(command)) ?? []) : [operation]
       const fate = findFate(operation, livesOf.get(`${client} ${serial}`) ?? [])
       const isOpen = fate === 'areDoomed' || fate === 'areOpen' || fate === 'areUnanswered'
       const previous = attempts[attempts.indexOf(operation) - 1]
