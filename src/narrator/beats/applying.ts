@@ -2,9 +2,9 @@
 // a command that is repeated or comes too late (Thesis §6.3).
 
 import { groups, range } from 'd3-array'
+import { APPLYING_MESSAGES } from '#content/narration/facts/beat-claims.ts'
 import { type Claim, createClaimFactory } from '#content/narration/facts/claim.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { msg } from '#core/i18n/translate.ts'
 import { isKeyValueCommand, isKeyValueWrite } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
@@ -12,25 +12,6 @@ import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import { listSkips } from '#engine/client/playback/skipped-commands.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
 import { MAX_NAMED_COMMANDS, nameEntries } from './name-entries.ts'
-
-/** `count` is a number of servers, and `length` one of entries. */
-export const APPLYING_MESSAGES = {
-  serversApply: msg(
-    '{servers} {count, plural, one {applies} other {apply}} {length, plural, one {it} other {them}}.',
-  ),
-  applyNamedCommands: msg('{servers} {count, plural, one {applies} other {apply}} {commands}.'),
-  applyAllCommands: msg('{servers} {count, plural, one {applies} other {apply}} the commands among them.'),
-  skipRepeated: msg(
-    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {the duplicate} other {# duplicates}}.',
-  ),
-  skipClosed: msg(
-    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} that no client is waiting for.',
-  ),
-  skipExpired: msg(
-    '{servers} {count, plural, one {skips} other {skip}} {length, plural, one {a command} other {# commands}} whose session has expired.',
-  ),
-  valueStays: msg('So {key} stays {value}.'),
-}
 
 const say = createClaimFactory(APPLYING_MESSAGES)
 

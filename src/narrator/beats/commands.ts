@@ -1,4 +1,4 @@
-// The words for each stage of a command (§5.3). Their oracles are in `../testing/stages/stage-claim-oracles.ts`.
+// Chooses the sentences for each stage of a command (§5.3).
 
 import { greatest, groups } from 'd3-array'
 import {
@@ -9,13 +9,13 @@ import {
   runningLeaders,
 } from '#analysis/queries/cluster.ts'
 import { listResends } from '#analysis/story/resends.ts'
+import { COMMAND_MESSAGES } from '#content/narration/facts/beat-claims.ts'
 import { CAPTION_UPDATES } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, createClaimFactory } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { type FactGroup, summarizeFactGroup } from '#content/narration/facts/groups.ts'
 import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { msg } from '#core/i18n/translate.ts'
 import { listVoters } from '#core/raft/model/configuration.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
@@ -35,52 +35,6 @@ import { describeApplying, describeSkipping, sayApplied } from './applying.ts'
 import type { Describers } from './describer.ts'
 import { nameEntries } from './name-entries.ts'
 import { describeGroups, listStatements } from './whole-events.ts'
-
-/**
- * `contents` are some log entries, named by their commands or their indexes. `count` is a number of servers and `length`
- * one of entries, which select the singular or the plural. `copyCount` servers are known to have an entry.
- */
-export const COMMAND_MESSAGES = {
-  // A command is replicated, committed and applied.
-  asksAllToStore: msg('{leader} asks its followers to store {contents}.'),
-  asksSomeToStore: msg('{leader} asks {servers} to store {contents}.'),
-  sentEntryNeedsMajority: msg('Committing it takes a majority.'),
-  storeAndReply: msg(
-    '{servers} {count, plural, one {stores {contents} and replies} other {store {contents} and reply}} to {leader}.',
-  ),
-  writeBeforeReplying: msg(
-    '{servers} {count, plural, one {writes} other {write}} {contents} to disk before replying.',
-  ),
-  cannotApplyYet: msg('{length, plural, one {It} other {They}} cannot be applied yet.'),
-  leaderCannotHear: msg('But {leader} cannot hear {peers}.'),
-  sendsAgain: msg('{leader} sends {contents} again.'),
-  requestsWereLost: msg(
-    'The {count, plural, one {request to {servers} was} other {requests to {servers} were}} lost.',
-  ),
-  repliesWereLost: msg(
-    'The {count, plural, one {reply from {servers} was} other {replies from {servers} were}} lost.',
-  ),
-  committedByCount: msg(
-    '{commands} {length, plural, one {is committed: {copyCount} of {total} servers confirmed it} other {are committed: {copyCount} of {total} servers confirmed them}}.',
-  ),
-  committedByOwnEntry: msg(
-    '{copyCount} of {total} servers confirmed entry {index} from the current term, which commits all before it.',
-  ),
-  carriesLeaderCommit: msg(
-    '{leader}’s next AppendEntries carries leaderCommit: {contents} {length, plural, one {is} other {are}} committed.',
-  ),
-
-  // A command cannot be committed.
-  appendsWithoutMajority: msg(
-    '{leader} appends {contents} but cannot commit {length, plural, one {it} other {them}} without a majority.',
-  ),
-  writeIsStuck: msg('{leader} cannot commit {contents} without a majority.'),
-  tooFewCopies: msg('It has counted {copyCount, plural, one {# copy} other {# copies}} and needs {needed}.'),
-  votersAreCutOff: msg('{servers} {count, plural, one {is} other {are}} cut off from {leader}.'),
-  serversAreStopped: msg(
-    '{servers} {count, plural, one {is} other {are}} {state, select, down {down} other {paused}}.',
-  ),
-}
 
 const say = createClaimFactory(COMMAND_MESSAGES)
 

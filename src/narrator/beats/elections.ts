@@ -1,4 +1,4 @@
-// The words for each stage of an election (§5.1, §5.2, §5.4.1). Their oracles are in `../testing/stages/election-oracles.ts`.
+// Chooses the sentences for each stage of an election (§5.1, §5.2, §5.4.1).
 
 import { greatest, groups, sort } from 'd3-array'
 import {
@@ -11,11 +11,11 @@ import {
 import { isFollowerTimeout } from '#analysis/story/election-stages.ts'
 import { isEssentialFact } from '#analysis/story/topics.ts'
 import { findDifferentLogs } from '#analysis/story/vote-stages.ts'
+import { ELECTION_MESSAGES } from '#content/narration/facts/beat-claims.ts'
 import { type Claim, createClaimFactory, remark } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
 import { findNoQuorumWarning } from '#content/narration/facts/quorum-warning.ts'
 import type { ServerId } from '#core/base/ids.ts'
-import { msg } from '#core/i18n/translate.ts'
 import { hasQuorum, listVoters } from '#core/raft/model/configuration.ts'
 import type { MessageKind } from '#core/raft/model/messages.ts'
 import type { FactRecord, RecordOf } from '#core/simulation/history/records.ts'
@@ -31,65 +31,6 @@ import { groupSimilarFacts, listServersWith } from '../subject/group-facts.ts'
 import type { Describers } from './describer.ts'
 import { explainTimeouts, findElectionCause } from './timeouts.ts'
 import { describeGroup, describeGroups, listStatements } from './whole-events.ts'
-
-/** `count` is the number of `servers`. */
-export const ELECTION_MESSAGES = {
-  timesOut: msg('{server} hears from no leader, and times out.'),
-  raisesTerm: msg(
-    '{servers} {count, plural, one {raises its term to {term} and starts an election} other {raise their terms to {term} and compete}}.',
-  ),
-  asksForVotes: msg('{count, plural, one {It} other {Each}} votes for itself and asks the others.'),
-  nobodyWonTerm: msg('Nobody won term {term}.'),
-  candidateLacksMajority: msg('But {server} cannot reach a majority.'),
-
-  // A server takes a newer term.
-  learnsTermFromRequest: msg('{server} learns of term {term} from {sender}’s vote request.'),
-  learnsTermFromLeader: msg('{server} learns of term {term} from that term’s leader, {sender}.'),
-  learnsTermFromRejection: msg('{server} learns of term {term} from {sender}’s rejection.'),
-  learnsTermFromPreVote: msg('{server} learns of term {term} from {sender}’s refusal of its pre-vote.'),
-  learnsTermFromReply: msg('{server} learns of term {term} from {sender}’s reply.'),
-  takesTerm: msg('It takes that term, in which it has not voted yet.'),
-  takesTermAndStepsDown: msg('It takes that term and steps down.'),
-  healthyLeaderStepsDown: msg('Even a healthy leader must step down.'),
-  takesTermAndWithdraws: msg('It takes that term and abandons its own election.'),
-
-  // A voter compares the logs. That of `server` is more up-to-date than that of `other`.
-  lastTermsDiffer: msg('{server}’s last entry is from term {term}, and {other}’s from term {oldTerm}.'),
-  laterTermDecides: msg('The later term is more up-to-date, whichever log is longer.'),
-  lastTermsAreEqual: msg('The logs of {server} and {other} both end in term {term}.'),
-  lengthDecides: msg('Length breaks the tie, so {server}’s is more up-to-date.'),
-  oneLogIsEmpty: msg('{other}’s log is empty, so {server}’s is more up-to-date.'),
-  logRuleApplies: msg('A voter must refuse a log that is behind its own.'),
-  ruleProtectsEntry: msg('This rule protects committed entry {index}, which {candidate} lacks.'),
-
-  hasNewVote: msg('{count, plural, one {It has} other {They have}} a new vote in term {term}.'),
-  laterRequestsAreRefused: msg('Each refuses any other candidate in this term.'),
-  refuseSecondVote: msg(
-    '{servers} {count, plural, one {refuses} other {refuse}} to vote again in term {term}.',
-  ),
-
-  // The outcome
-  wonWithVotes: msg('The votes of {voters} make a majority: {votes} of {total}.'),
-  wonJointVotes: msg('The votes of {voters} make a majority of both the old and new members.'),
-  askedAgain: msg('It had to ask {servers} again.'),
-  wonDespiteRefusal: msg(
-    '{count, plural, one {One refusal does} other {# refusals do}} not stop a majority.',
-  ),
-  rivalStillLeads: msg('But {servers} still {count, plural, one {acts} other {act}} as leader.'),
-  termIsSplit: msg('Split vote: nobody has the {needed} votes to win term {term}.'),
-  holdsVotes: msg('{candidate} has its own and {count, plural, one {{voters}’s} other {those of {voters}}}.'),
-  holdOwnVotes: msg(
-    '{servers} {count, plural, one {has only its own vote} other {have only their own votes}}.',
-  ),
-  cannotWin: msg('{server} cannot win term {term}.'),
-  lacksVotes: msg('{server} has {votes} of the {needed} votes that it needs.'),
-  wasRefusedBy: msg('{servers} refused.'),
-  cannotAnswer: msg('{servers} cannot answer.'),
-  hasNoAnswerFrom: msg('It has no answer from {servers}.'),
-
-  announcesItself: msg('{leader}’s heartbeat tells {server} who leads term {term}.'),
-  resetsTimer: msg('{server} resets its election timer.'),
-}
 
 const say = createClaimFactory(ELECTION_MESSAGES)
 

@@ -1,11 +1,11 @@
-// The words for each stage of a log repair (§5.3). Their oracles are in `../testing/stages/stage-claim-oracles.ts`.
+// Chooses the sentences for each stage of a log repair (§5.3).
 
 import { runningLeaders } from '#analysis/queries/cluster.ts'
 import { isEssentialFact } from '#analysis/story/topics.ts'
+import { REPAIR_MESSAGES } from '#content/narration/facts/beat-claims.ts'
 import { describeErasedMajority } from '#content/narration/facts/caption-updates.ts'
 import { type Claim, createClaimFactory } from '#content/narration/facts/claim.ts'
 import { listFactClaims } from '#content/narration/facts/describe-fact.ts'
-import { msg } from '#core/i18n/translate.ts'
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import type { PlaybackMoment } from '#engine/client/playback/moment.ts'
 import type { Frame } from '#engine/protocol/protocol.ts'
@@ -16,45 +16,6 @@ import { describePartialApplying } from './applying.ts'
 import type { Describers } from './describer.ts'
 import { nameEntries, nameRange } from './name-entries.ts'
 import { describeGroups, listStatements } from './whole-events.ts'
-
-/**
- * `contents` are some log entries, named by their commands or their indexes. `count` is a number of servers and `length`
- * one of entries, which select the singular or the plural.
- */
-export const REPAIR_MESSAGES = {
-  // A repair begins with a request.
-  leaderSendsEntries: msg('{leader}, the leader of term {term}, sends {contents} to {server}.'),
-  leaderSendsHeartbeat: msg('{leader}, the leader of term {term}, sends a heartbeat to {server}.'),
-  requestWasInFlight: msg('{server} gets a request that {leader} sent as the leader of term {term}.'),
-  followsNewerTerm: msg('{server} follows it, because that term is newer than its own.'),
-  isInLeadersTerm: msg('{server} is already in that term.'),
-  stillLeadsOldTerm: msg('{server} still acts as the leader of term {oldTerm}.'),
-
-  // The leader finds where the logs agree, and the follower deletes its conflicting entries.
-  failsCheck: msg('{server} rejects {leader}’s AppendEntries.'),
-  expectsOtherTerm: msg(
-    '{leader} expects entry {index} to be from term {leaderTerm}, but {server}’s is from term {term}.',
-  ),
-  expectsMissingEntry: msg('{leader} expects it to have entry {index}, but its log is too short.'),
-  lowersNextIndex: msg('{leader} lowers {server}’s nextIndex from {from} to {to} and tries again.'),
-  skipsConflictingTerm: msg('That skips {server}’s conflicting entries from term {term}.'),
-  skipsToLogEnd: msg('Entry {index} is the first that {server} lacks.'),
-  shareEntry: msg('{server} and {leader} both have entry {index} from term {term}.'),
-  passesCheck: msg('{server} accepts {leader}’s entries after index {index}.'),
-  logsAgree: msg('So their logs agree up to there.'),
-  deletesConflict: msg(
-    'Entry {index} conflicts with {leader}’s, so {server} deletes {length, plural, one {it} other {it and all after it}}.',
-  ),
-  neverCommitted: msg('{length, plural, one {It was} other {They were}} never committed.'),
-
-  // A repair ends: the follower receives the entries that it lacks.
-  copiesEntries: msg('{server} stores {contents} from {leader}.'),
-  copiesAndCatchesUp: msg('{server} stores {contents} from {leader} and catches up.'),
-  learnsOfCommit: msg('{server} learns that {contents} {length, plural, one {is} other {are}} committed.'),
-  learnsAndApplies: msg(
-    '{server} learns that {contents} {length, plural, one {is committed, and applies it} other {are committed, and applies them}}.',
-  ),
-}
 
 const say = createClaimFactory(REPAIR_MESSAGES)
 

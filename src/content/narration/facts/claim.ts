@@ -40,6 +40,7 @@ import { describeLinkSettings, describeSettingsChange, formatClockRate } from '.
 import { formatSiteLatency } from '../sites.ts'
 import type { AboutClaimId } from './about-claims.ts'
 import type { ArgumentClaimId } from './argument-claims.ts'
+import type { BeatClaimId } from './beat-claims.ts'
 import type { EventClaimId, ReportClaimId } from './claim-ids.ts'
 import { STATE_MESSAGES, type StateClaimId } from './state-claims.ts'
 
@@ -83,18 +84,6 @@ export const stateClaim = (id: StateClaimId, values: ClaimValues = {}): Claim =>
   message: STATE_MESSAGES[id],
   values,
 })
-
-/**
- * The messages about beats lie beside the code that chooses them. `narrator/beats` adds their tables here.
- * @public
- */
-// biome-ignore lint/suspicious/noEmptyInterface: other modules extend it
-export interface BeatMessageTables {}
-
-/** The ID of a sentence about a beat, such as the deletion of conflicting entries. */
-export type BeatClaimId = {
-  [Name in keyof BeatMessageTables]: keyof BeatMessageTables[Name]
-}[keyof BeatMessageTables]
 
 /** Returns a function like `stateClaim`, for another table of messages. */
 export const createClaimFactory =

@@ -1,11 +1,11 @@
-// The oracles of the sentences in `narrator/beats/elections.ts`. They read only the servers' states and messages.
+// The oracles of the sentences in `ELECTION_MESSAGES`. They read only the servers' states and messages.
 
 import { dequal } from 'dequal'
+import type { ELECTION_MESSAGES } from '#content/narration/facts/beat-claims.ts'
 import { serverId } from '#core/base/ids.ts'
 import { lastTerm } from '#core/raft/model/log.ts'
 import type { Message } from '#core/raft/model/messages.ts'
 import { currentConfiguration } from '#core/raft/model/server.ts'
-import type { ELECTION_MESSAGES } from '../../beats/elections.ts'
 import type { StageEvidence, StageOracle } from './stage-claim-oracles.ts'
 import type { WatchedEvent, WatchedServer } from './stage-oracle.ts'
 

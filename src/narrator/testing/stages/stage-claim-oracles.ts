@@ -1,5 +1,6 @@
 import { dequal } from 'dequal'
-import type { BeatClaimId, ClaimValues } from '#content/narration/facts/claim.ts'
+import type { BeatClaimId } from '#content/narration/facts/beat-claims.ts'
+import type { ClaimValues } from '#content/narration/facts/claim.ts'
 import { logIndex, serverId } from '#core/base/ids.ts'
 import { isKeyValueCommand } from '#core/raft/model/commands.ts'
 import type { LogEntry } from '#core/raft/model/log.ts'
