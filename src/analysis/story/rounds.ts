@@ -85,7 +85,7 @@ export class RoundBuilder {
     }
     const between = beats.slice(beats.lastIndexOf(similar) + 1)
     if (between.every((other) => this.canWaitBehind(similar, other))) this.join(similar, beat)
-    else if ((continuesEvent && isBallot(beat)) || !isNeedlessStraggler(beat, between)) this.append(beat)
+    else if ((continuesEvent && isBallot(beat)) || isStragglerTold(beat, between)) this.append(beat)
   }
 
   /** Whether a beat is minor, and comes right after one of another topic. */
@@ -210,17 +210,31 @@ const isAboutOneServer = ({ topic, stage, facts }: Beat): boolean =>
 const needsRest = (beat: Beat): boolean =>
   needsCaption(beat) || findRecord(beat.facts, 'TermAdopted') !== undefined
 
-/** Whether a beat that is too late to join its round, such as a vote after the victory, is not worth its own caption. */
-function isNeedlessStraggler(beat: Beat, since: readonly Beat[]): boolean {
-  if (needsRest(beat) || (beat.topic === 'messageFault' && beat.kind === 'MessageLost')) return false
-  if (since.some(({ topic }) => isFaultTopic(topic))) return false
-  // Any vote may turn out to count.
+/**
+ * Whether a beat that is too late to join its round, such as a vote after the victory, still gets its own caption.
+ * @param since The beats that have been told since its round.
+ */
+function isStragglerTold(beat: Beat, since: readonly Beat[]): boolean {
+  const isLoss = beat.topic === 'messageFault' && beat.kind === 'MessageLost'
+  const followsFault = since.some(({ topic }) => isFaultTopic(topic))
+  return needsRest(beat) || isLoss || followsFault || isStillAwaited(beat, since)
+}
+
+/**
+ * Whether the viewer is still waiting for a late beat. Any vote may count until its term has a winner, and each follower
+ * has to store an entry and learn of its commit. Only that last step is not worth interrupting a repair for.
+ */
+function isStillAwaited(beat: Beat, since: readonly Beat[]): boolean {
   if (beat.stage === 'vote')
-    return since.some(({ facts }) => findRecord(facts, 'BecameLeader')?.fact.term === beat.term)
-  if (beat.topic !== 'followers') return true
-  // The news of a commit is not told again in the middle of a repair.
-  const isRepair = ({ stage, topic }: Beat) =>
+    return !since.some(({ facts }) => findRecord(facts, 'BecameLeader')?.fact.term === beat.term)
+  const interruptsRepair = beat.stage === 'learn' && isRepairUnderWay(since)
+  return beat.topic === 'followers' && !interruptsRepair
+}
+
+/** Whether some beats tell only of a repair or of the new term that begins one, and are not a finished catch-up. */
+function isRepairUnderWay(beats: readonly Beat[]): boolean {
+  const isOfRepair = ({ stage, topic }: Beat) =>
     topic === 'stepDown' || stage === 'newTerm' || (stage !== undefined && isRepairStage(stage))
-  const hasCaughtUp = since.at(-1)?.stage === 'apply' && !since.some(({ topic }) => topic === 'erasure')
-  return beat.stage === 'learn' && since.every(isRepair) && !hasCaughtUp
+  const hasCaughtUp = beats.at(-1)?.stage === 'apply' && !beats.some(({ topic }) => topic === 'erasure')
+  return beats.every(isOfRepair) && !hasCaughtUp
 }
