@@ -95,7 +95,10 @@ const TOPICS_SHOWN_AMID_ELECTIONS: readonly (Topic | undefined)[] = [
   'actionOutcome',
 ]
 
-/** Another implementation may lose committed entries, and may choose its timeouts in any way. */
+/**
+ * The claims that hold only for the built-in Raft. Another one may lose committed entries, or choose timeouts
+ * differently.
+ */
 const RELIES_ON_RULES: readonly Claim['id'][] = [
   'neverLost',
   'randomTimeoutWasFirst',
@@ -148,7 +151,7 @@ export function chooseCaption(
     subject.phase === 'stuck'
       ? describeStuckState(record, subject, moment)
       : chooseStatus(told, moment, source)
-  // A stage is told in the present tense, so one that is over is told by its facts, which can be in the past.
+  // Tell a beat that is over by its facts, because only their sentences have a past tense.
   const claims =
     status?.claims ?? (subject.phase === 'past' ? describeWholeEvents : describeBeat)(told, moment)
   return {
@@ -208,7 +211,10 @@ function chooseStatus(
   return turns[(first + Math.floor(statusMs / STATUS_TURN_MS)) % turns.length]
 }
 
-/** At a constant speed, nothing waits for a caption. It stays while it is true, and that of a write until it is stuck. */
+/**
+ * Whether a caption is out of date at a constant speed, where playback does not wait for it: it is no longer true, or
+ * it is about a write that has become stuck.
+ */
 function isOvertaken(record: FactRecord, { schedule, frame }: PlaybackMoment): boolean {
   if (schedule.telling.rate === undefined) return false
   const { fact } = record

@@ -21,7 +21,10 @@ import type { CaptionSubject } from './subject/caption-subject.ts'
 /** Lists, for each reason, what calls for it. The first reason that applies is chosen. */
 type Triggers<Key> = readonly (readonly [ReasonId, ...Key[]])[]
 
-/** The sentences about a beat that matter more than its rule. A rule here blocks the cluster, or also ran in the beat. */
+/**
+ * The sentences about a beat that choose the reason in place of the beat's own rule. Where the reason is another rule,
+ * that rule blocks the cluster or also ran in the beat.
+ */
 const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['lostWrite', 'commandWasLost', 'commandsWereLost'],
   ['duplicate', 'committedAgain'],
@@ -42,7 +45,7 @@ const BEAT_TRIGGERS: Triggers<ClaimId> = [
   ['unreliableMessages', 'sendsAgain', 'resentEntries'],
 ]
 
-/** The sentences that matter more than the fault that they follow. Other beats carry them only as a reminder. */
+/** The sentences that choose the reason for a fault. In other beats they are only a reminder, and choose nothing. */
 const FAULT_TRIGGERS: Triggers<ClaimId> = [
   ['noMajority', 'noLeaderPossible', 'noMajorityUp', 'everyServerDown'],
 ]

@@ -53,7 +53,8 @@ export function explainCaption(
     return { ...answer, caveat: t('This is now switched off. With it on:') }
   if (!capabilities.areRulesKnown) return answer
   const argument = findArgument(id, { frame, facts, records, claims: caption.claims })
-  // An argument without a diagram is about the last event's entry, and a step may be about another.
+  // For a lesson's step, use only an argument with a diagram. The others are about the last event's entry, which may
+  // not be the step's.
   return argument && (named === undefined || argument.diagram) ? { ...answer, argument } : answer
 }
 

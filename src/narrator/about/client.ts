@@ -45,11 +45,13 @@ const TOLD_CLAIMS = {
   'backing off': 'toldToRetry',
   'no session': 'waitsForSession',
   'given up': 'toldNothingAndGaveUp',
-  // Its session had expired.
+  // An operation that is answered without a result has lost its session.
   answered: 'toldNothingAndGaveUp',
 } as const
 
-/** The last point says whether the promises to the client hold, unless one is broken and so comes first. */
+/**
+ * Lists the points about a client. Whether its promises hold comes last, unless one is broken or nothing is unanswered.
+ */
 export function listClientPoints(view: View, client: ClientViewModel, rows: readonly CommandRow[]): Points {
   const leader = currentLeader(view.frame.servers)
   const isMistaken =
@@ -132,7 +134,8 @@ function listHarms(view: View, { id: client }: ClientViewModel): Points {
     ['CommandDuplicated'],
     (fact) => fact.client === client && !fact.hasSession,
   )?.fact
-  // A write that runs again brings an old value back, which a read then rightly returns.
+  // Do not call a read stale if a write has run twice, because that brings back an old value, which the read rightly
+  // returns.
   const hasRepeat = findLast(view, ['CommandDuplicated'], ({ hasSession }) => !hasSession) !== undefined
   return [
     repeat && point('duplicate', say('writeRunsAgain', { client, command: repeat.command })),
@@ -257,7 +260,9 @@ const listAppends = (view: View, client: number, command: ClientCommand, since: 
       : [],
   )
 
-/** After a broken rule, another log can have a different command with the same index and term. */
+/**
+ * Returns an append's entry with its contents. After a broken rule, the index and term alone may match another command.
+ */
 function withOwnCopy({ frame }: View, { index, term, command }: FactOfKind<'CommandAppended'>): Entry {
   const own = frame.servers
     .flatMap(({ entries }) => entries)
@@ -265,7 +270,7 @@ function withOwnCopy({ frame }: View, { index, term, command }: FactOfKind<'Comm
   return { index, term, own }
 }
 
-/** A command may be in no log yet, or in several entries. The best of their fates is the command's. */
+/** Says what has become of a command, which is the best fate among its entries. It may have none yet, or several. */
 function describeCommandFate(view: View, entries: readonly Entry[]): Claim | null {
   const fates = entries.map((entry) => findFate(view, entry))
   const count = fates.filter((fate) => fate === 'committed').length

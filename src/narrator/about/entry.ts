@@ -45,11 +45,11 @@ export function listEntryPoints(
   const isFromEarlierTerm = entry.term < server.currentTerm
   const values = { ...nameEntry(view, entry), server: server.id, currentTerm: server.currentTerm }
   const replacement = explainReplacement(view, server, entry)
-  // After that, there is no room for both the fate and the leader's count.
+  // If the answer tells of a replaced entry, leave out the leader's count of copies, so that the fate still fits.
   const [first, ...others] = listFatePoints()
     .filter((item) => !!item)
     .filter(({ reason }) => !replacement || reason !== 'leader.success')
-  // What an unusual entry is matters more than the details of its fate.
+  // Say right after the fate what kind of entry this is, such as a no-op, because the answer may be cut short.
   return [
     replacement,
     first && { ...first, claims: first.claims.toSpliced(1, 0, describeKind(view, server, entry)) },
@@ -118,7 +118,7 @@ const findCommit = (view: View, { index }: Entry) =>
     ({ first, last, committedBefore = 0 }) => Math.max(first, committedBefore + 1) <= index && index <= last,
   )?.fact
 
-/** A commit's group confirmed an entry of its leader's own term, and the earlier entries ride along (§5.4.2). */
+/** Says why a committed entry is safe: a majority confirmed it, or a later entry of its leader's own term (§5.4.2). */
 function explainSafety(view: View, entry: Entry): Point {
   const fate = describeFate(view, entry)
   const commit = findCommit(view, entry)
@@ -226,7 +226,7 @@ function explainSurvival(view: View, server: ServerViewModel, entry: Entry): Cla
   ]
 }
 
-/** Names the committed entry that dooms one. */
+/** Names the committed entry that conflicts with a doomed entry, or with one before it. */
 function describeConflict(view: View, entry: Entry): Claim {
   const index = Math.min(entry.index, view.commitIndex)
   const committed = nameEntry(view, { index, term: findCommittedTerm(view, index) ?? 0 })

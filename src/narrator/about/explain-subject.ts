@@ -81,7 +81,7 @@ function explainPlace(
   if (server === undefined) return null
   const term = subject.term ?? findEntryTerm(server, index) ?? findLikeliestTerm(view, index)
   const { snapshot } = server
-  // In a trace, the same block stands for the entries from before its first line.
+  // A trace uses a snapshot to stand for the entries from before its first line, so do not describe it as one.
   if (view.conformance === 'unknown' && index <= (snapshot?.lastCompactedIndex ?? 0))
     return assemble([point('replication', remark('The trace does not show these entries.'))])
   if (

@@ -94,7 +94,10 @@ function mayBeOverwritten({ frame }: View, entry: Entry): boolean {
   })
 }
 
-/** Every later leader then needs a vote that one of those servers has yet to cast (§5.4.3). */
+/**
+ * Whether a majority has an entry on disk while still in the entry's term. Every later leader then needs a vote that
+ * one of those servers has yet to cast (§5.4.3).
+ */
 function isOnMajorityInItsTerm(view: View, entry: Entry): boolean {
   const { frame } = view
   const stored = listHolders(view, entry).filter(

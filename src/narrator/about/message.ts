@@ -26,7 +26,7 @@ export function listMessagePoints(view: View, id: MessageId): Points {
   const flight = [...inFlightMessages, ...servers.flatMap(({ waiting }) => waiting)].find((other) =>
     isSameMessageId(other.id, id),
   )
-  // The network works the same whatever rules the servers break.
+  // An obstacle is told even if the servers break a rule, because the network works the same.
   if (flight !== undefined && view.conformance !== 'unknown') {
     const obstacle = explainObstacle(view, flight)
     if (obstacle) return [obstacle, view.conformance === 'correct' && explainPurpose(view, flight)]
@@ -113,7 +113,7 @@ function listFlightPoints(view: View, flight: InFlightMessage): Points {
     : describeSenderChange(view, message)
   if (message.kind === 'ClientReply') return [purpose, change]
   const recipient = getServer(view.frame, message.to)
-  // A reply's news is what its sender decided. A request's is what its recipient will.
+  // For a reply, say first what its sender decided. For a request, say first what its recipient will decide.
   const predictions = predictArrival(view, message, recipient)
   return message.kind.endsWith('Reply')
     ? [purpose, ...predictions, change]

@@ -33,7 +33,7 @@ export function listMissingEntryPoints(view: View, server: ServerViewModel, entr
   // Other logs may still hold an erased entry, so report its fate too.
   if (removal) return [removal, fate, holders]
   const cause = view.conformance === 'correct' ? explainLack(view, server, entry) : point('leader.send', lack)
-  // The rules that would bring an entry here are beside the point once it is doomed.
+  // For a doomed entry, give its doom as the reason, because no rule of replication will bring it here.
   return [findFate(view, entry) === 'doomed' ? { ...cause, reason: 'doomedEntry' } : cause, fate, holders]
 }
 

@@ -35,7 +35,8 @@ export function predictArrival(view: View, message: ServerMessage, recipient: Se
         say('willRejectOldTerm', { ...values, oldTerm: term }),
       ),
     ]
-  // A pre-vote only proposes its term, and a server that has a leader may disregard a candidate (Thesis §4.2.3).
+  // Predict nothing for a pre-vote, which only proposes its term, or for a RequestVote that a server with a leader may
+  // disregard (Thesis §4.2.3).
   if (kind === 'PreVote' || (kind === 'RequestVote' && isLeaderStickinessEnabled(view.frame.settings)))
     return []
   const effect = predictEffect(view, message, recipient)

@@ -29,7 +29,7 @@ import {
 import { explainLack } from './missing-entry.ts'
 import { findLast, nameServers, type Point, type Points, point, say, type View } from './view.ts'
 
-/** The last point is what the server waits for. */
+/** Lists the points about a server. The last one says what it waits for. */
 export function listServerPoints(view: View, server: ServerViewModel): Points {
   if (server.state !== 'up') return listStoppedPoints(view, server)
   if (view.conformance !== 'correct') return listReportedPoints(view, server)
@@ -38,7 +38,10 @@ export function listServerPoints(view: View, server: ServerViewModel): Points {
   return [explainUnknownRemoval(view, server), ...listPoints(view, server)]
 }
 
-/** A leader stops sending to a server that it removes, which may so never get that change (Thesis §4.2.3). */
+/**
+ * Says that a server has not learned of its removal. It may never, because its leader stops sending to it (Thesis
+ * §4.2.3).
+ */
 function explainUnknownRemoval({ frame }: View, { id: server, members }: ServerViewModel): Point | null {
   const committed = frame.servers.map((other) => other.members).filter(({ committed }) => committed)
   const latest = greatest(committed, ({ index }) => index)
@@ -170,7 +173,7 @@ function explainOldTerm(view: View, server: ServerViewModel): Point | null {
   const { frame } = view
   const { id, currentTerm: oldTerm } = server
   const later = frame.servers.filter(({ currentTerm, state }) => currentTerm > oldTerm && state !== 'down')
-  // Leaders and candidates are the ones that send requests.
+  // Within the latest term, prefer a leader or a candidate as the source of the news, because only they send requests.
   const informant = greatest(
     later,
     (a, b) => a.currentTerm - b.currentTerm || Number(a.role !== 'follower') - Number(b.role !== 'follower'),
@@ -260,14 +263,14 @@ function explainRefusals(view: View, { id: candidate, currentTerm: term }: Serve
       return point('requestVote.upToDate', say('refusedByBetterLogs', values))
     if (facts.length > 1 && kind === 'AlreadyVoted')
       return point('requestVote.votedFor', say('refusedBySpentVotes', values))
-    // A remark on one reason would crowd out the other reasons.
+    // If several servers refused, keep only the first sentence about each, so that all their reasons fit.
     return facts
       .map((fact) => explainVote(view, fact))
       .map(({ reason, claims }) => point(reason, ...claims.slice(0, latest.size > 1 ? 1 : undefined)))
   })
 }
 
-/** A candidate's own vote counts once it is on disk. */
+/** Lists the servers whose votes a candidate has counted. Its own vote counts once it is on disk. */
 export const listCountedVoters = ({ id, peers, writing, currentTerm }: ServerViewModel) => [
   ...(writing === null || writing.durableTerm >= currentTerm ? [id] : []),
   ...peers.filter(({ vote }) => vote === 'granted').map((peer) => peer.id),
@@ -331,7 +334,8 @@ function listFollowerPoints(view: View, follower: ServerViewModel): Points {
   const absence = leader && describeAbsence(view, follower, leader)
   const role = explainRole(view, follower)
   const vote = explainLastVote(view, follower)
-  // A crash or the end of a leadership is bigger news than a vote, and the end of a candidacy is not.
+  // Tell a restart or a leader's step-down before the last vote, because it matters more. Other changes of role follow
+  // it.
   const changes =
     role?.reason === 'server.restart' || role?.reason === 'stepDown' ? [role, vote] : [vote, role]
   const isFollowing = leader?.currentTerm === follower.currentTerm && !absence
@@ -353,7 +357,10 @@ function listFollowerPoints(view: View, follower: ServerViewModel): Points {
   ]
 }
 
-/** A leader also sends entries to a server that is catching up to join (Thesis §4.2.1). */
+/**
+ * Whether the leader sends entries to a server that has no vote, such as one that is catching up to join (Thesis
+ * §4.2.1).
+ */
 function isLearner({ frame }: View, server: ServerId): boolean {
   const leader = currentLeader(frame.servers)
   return (

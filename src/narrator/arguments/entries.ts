@@ -10,7 +10,9 @@ import { canBeElectedBy, getServer, hasEntryFromLaterTerm } from '../subject/con
 import { type Arguer, nameEntry, type Situation, say } from './argument.ts'
 import { findEntryTerm, findOvertakenRequest, findReappliedIndex, hasEntry } from './evidence.ts'
 
-/** A log that is behind the voter's lacks the voter's last entry (§5.4.1). */
+/**
+ * Argues that a voter rightly refuses a candidate whose log is behind, because that log lacks its last entry (§5.4.1).
+ */
 export const argueRefusal: Arguer = ({ records, claims, frame }) => {
   const [refusal] = records.flatMap(({ fact }) =>
     (fact.kind === 'VoteRefused' || fact.kind === 'PreVoteRefused') && fact.why.kind === 'LogBehind'
@@ -84,7 +86,7 @@ function listNamedLosses({ records, facts, claims }: Situation): FactOfKind<'Com
   return commands.flatMap((command) => all.findLast((loss) => dequal(loss.command, command)) ?? [])
 }
 
-/** A late request is shorter than the log, and deletes nothing (§5.3). */
+/** Argues that a late request deletes nothing, although it ends before the follower's log does (§5.3). */
 export const argueLateRequest: Arguer = ({ records, frame }) => {
   const [request] = records.flatMap((record) => findOvertakenRequest(record, frame) ?? [])
   if (request === undefined) return null
@@ -96,7 +98,7 @@ export const argueLateRequest: Arguer = ({ records, frame }) => {
   }
 }
 
-/** A leader steps down whether or not the later term has a winner (§5.1). */
+/** Argues why a leader steps down, whether or not the later term has a winner (§5.1). */
 export const argueStepDown: Arguer = ({ records, facts, frame }) => {
   const [adoption] = records.flatMap(({ fact }) =>
     fact.kind === 'TermAdopted' && fact.role === 'leader' ? fact : [],
@@ -120,7 +122,7 @@ export const argueStepDown: Arguer = ({ records, facts, frame }) => {
   }
 }
 
-/** The paper's Figure 8, with the server that could overwrite the entry, if there is one. */
+/** Argues why a leader cannot commit an older entry yet (Figure 8). Names a server that could overwrite it, if any. */
 export const argueOlderEntry: Arguer = ({ records, frame }) => {
   const held = findRecord(records, 'CommitHeld')?.fact
   const leader = held ? getServer(frame, held.server) : currentLeader(frame.servers)

@@ -27,8 +27,9 @@ type Commit = FactOfKind<'Committed'>
 type Victory = FactOfKind<'BecameLeader'>
 
 /**
- * Any majority of voters meets the servers that confirmed a commit (§5.4.3). Those confirmed its last entry, which is from
- * the leader's own term. The earlier ones are safe only through that one (§5.4.2).
+ * Argues that a commit lasts, because any majority of voters includes a server that confirmed it (§5.4.3). They
+ * confirmed its last entry, which is from the leader's own term. The earlier entries are safe only through that one
+ * (§5.4.2).
  */
 export const argueCommit: Arguer = ({ records, frame }) => {
   const commit = findLatestCommit(records)
@@ -51,7 +52,10 @@ export const argueCommit: Arguer = ({ records, frame }) => {
   }
 }
 
-/** A winner has the latest commit, or if there is none to show, it has no rival. A refusal in the caption comes first. */
+/**
+ * Argues that a winner has the latest committed entry or, if there is none to show, that its term has no other leader.
+ * If the caption says that it won despite a refusal, explains that instead.
+ */
 export const argueVictory: Arguer = (situation) => {
   const { records, facts, frame } = situation
   const record = findRecord(records, 'BecameLeader')
@@ -69,7 +73,7 @@ export const argueVictory: Arguer = (situation) => {
   )
 }
 
-/** A voter's last entry is missing from the winner's log, and from those of all who elected it. */
+/** Argues that a refusing voter's last entry was not committed, because the winner and all its voters lack it. */
 function argueDespiteRefusal(
   victory: Victory,
   voters: Voters,
@@ -94,7 +98,7 @@ function argueDespiteRefusal(
   }
 }
 
-/** The paper's Figure 9. */
+/** Argues that a winner has a committed entry, because its voters overlap the servers that confirmed it (Figure 9). */
 function argueCompleteness(victory: Victory, commit: Commit, voters: Voters, frame: Frame): Argument {
   const leader = victory.server
   const confirmed = toConfirmedGroup({ ...commit, server: leader }, frame)
@@ -133,7 +137,7 @@ function argueSingleWinner(victory: Victory, voters: Voters): Argument {
   }
 }
 
-/** A candidate's votes would leave as many for a rival. */
+/** Argues that a candidate has not won, because its votes are not a majority (§5.2). */
 export const argueTooFewVotes: Arguer = ({ claims, facts, frame }) => {
   const id = claims.find(({ id }) => id === 'lacksVotes')?.values.server
   if (id === undefined) return null
@@ -179,7 +183,7 @@ function explainRefusals(candidate: ServerId, term: number, facts: readonly Fact
   return null
 }
 
-/** Too few voters store a leader's last entry, or too few have said so. */
+/** Argues that a leader cannot commit its last entry, because too few voters store it or too few have said so. */
 export const argueStuckWrite: Arguer = (situation) => {
   const { frame } = situation
   const leader = pickNamed(
@@ -198,7 +202,8 @@ export const argueStuckWrite: Arguer = (situation) => {
   const isOnLearner = frame.servers.some(
     (server) => !voters.includes(server.id) && hasEntry(server, { index, term }) !== false,
   )
-  // The other half cannot elect anyone by itself.
+  // If exactly half store the entry, do not say that the others could elect a leader, because they are no majority
+  // either.
   const isHalf = holders.length === others.length
   return {
     heading: {
@@ -219,7 +224,7 @@ export const argueStuckWrite: Arguer = (situation) => {
   }
 }
 
-/** A majority stores a stuck write, but their replies do not get through. */
+/** Argues that a write is stuck although a majority stores it, because their replies do not get through. */
 function argueMissingReplies(
   values: ClaimValues & { servers: Voters },
   { peers, lastIndex: index }: ServerViewModel,
@@ -239,7 +244,7 @@ function argueMissingReplies(
   }
 }
 
-/** Any majority of copies meets the servers that have left the old leader's term (§5.1). */
+/** Argues that an old leader cannot commit, because any majority includes a server that has left its term (§5.1). */
 export const argueTwoLeaders: Arguer = (situation) => {
   const { frame } = situation
   const [latest, ...earlier] = runningLeaders(frame.servers)
@@ -341,7 +346,10 @@ function toElectedGroup({ server: leader, term, voters }: Victory): Group {
   return { label: say('groupElected', { leader, term, servers }), servers, term }
 }
 
-/** Returns the majority that avoids a `group` as far as it can. The `leader` would be a misleading one to share. */
+/**
+ * Returns a majority that overlaps a `group` as little as it can. It avoids `leader` if it can, or the overlap would
+ * seem to depend on the leader.
+ */
 export function pickAnyMajority(
   id: 'groupAnyVoters' | 'groupAnyCopies',
   voters: Voters,

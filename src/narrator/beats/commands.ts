@@ -130,9 +130,8 @@ function describeStoring(
   const entries = nameEntries(fact, frame)
   const values = { servers, count: servers.length, leader: fact.leader, ...entries }
   const isWriting = followers.some((follower) => !isDurable(follower, fact.last))
-  // A late request may already say that its entries are committed. One event then has two stages: the follower
-  // stores the entries, and then learns of the commit. Between the two, do not say that it cannot apply them.
-  // Nor once the leader has applied them, which happens under this caption if its commits are summed up later.
+  // Say that the entries cannot be applied yet only if no server named here has applied them by the end of the event. A
+  // late request may already say that they are committed, and the leader may apply them while this caption is shown.
   const isUnapplied = [...servers, fact.leader].every(
     (id) => (moment.wholeFrame.servers[id - 1]?.lastApplied ?? 0) < fact.first,
   )
@@ -154,7 +153,7 @@ function describeCommit(subject: FactSubject, moment: PlaybackMoment): Claim[] |
   const { record, neighbors } = subject
   const { fact } = record
   const { frame } = moment
-  // The commits of a summary each have their own count.
+  // A summary of several leaders' commits is told by its facts, because no single count of copies fits them all.
   if (fact.kind !== 'Committed' || listServersWith(fact.kind, neighbors).length > 1) return null
   if (!doGuaranteesHold(frame)) return null
   const [commit, ...others] = describeGroups(subject, moment)

@@ -72,7 +72,8 @@ function describeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[]
   if (fact.keepsTerm || candidate.votedFor !== candidate.id || isAnyoneAlone) return null
   const values = { servers, count: servers.length, server: fact.server, term: fact.term }
   const headline = say('raisesTerm', values)
-  // A follower's timeout has had its own stage, unless this one stands in for both.
+  // Give the cause of the timeout only if no earlier stage has. A follower's timeout has a stage, which a summary
+  // replaces.
   const needsCause = isSummary || (!isFollowerTimeout(fact) && servers.length === 1)
   const cause = needsCause
     ? (findNoQuorumWarning(frame) ??
@@ -85,7 +86,9 @@ function describeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[]
   return [headline, ...details.slice(-2)]
 }
 
-/** A campaign is told by its facts, unless it follows a failed election and no fault is to blame. */
+/**
+ * Adds to a campaign that nobody won the previous term. Returns `null` if a fault is to blame, or no election failed.
+ */
 function summarizeCampaign(subject: FactSubject, moment: PlaybackMoment): Claim[] | null {
   const { failedTerm: term, neighbors } = subject
   if (term === undefined || findNoQuorumWarning(moment.frame) || findElectionCause(neighbors, moment))
@@ -169,7 +172,7 @@ function describeBallots({ neighbors: records }: FactSubject, moment: PlaybackMo
   const ballots = grants.length > 0 ? grants : refusals
   const answers = groups(ballots, ({ fact }) => fact.candidate).map(([, alike]) => {
     const latest = alike.at(-1) as FactRecord
-    // Unusual votes do not usually share a sentence, but here every vote must be told.
+    // Name all the voters, because `groupSimilarFacts` leaves out an unusual vote, such as one that breaks a rule.
     const servers = [...new Set(listServersWith(latest.fact.kind, alike))]
     return describeGroup({ ...groupSimilarFacts(latest, alike, moment), servers }, moment)
   })
@@ -192,7 +195,9 @@ function describeBallots({ neighbors: records }: FactSubject, moment: PlaybackMo
   return [...statements, ...(reason ? [reason] : []), ...protection]
 }
 
-/** Votes are told by their facts, unless a voter seems to vote twice. */
+/**
+ * Says why voters that have just voted may vote again. Returns `null` for other votes, which are told by their facts.
+ */
 function summarizeVotes(subject: FactSubject, moment: PlaybackMoment): Claim[] | null {
   const grants = subject.neighbors.filter((record): record is Ballot => record.fact.kind === 'VoteGranted')
   const groups = describeGroups(subject, moment)
@@ -248,7 +253,7 @@ function describeVictory({ record }: FactSubject, moment: PlaybackMoment): Claim
   ]
 }
 
-/** A victory is told by its facts, unless something about it is surprising. */
+/** Says what is surprising about a victory. Returns `null` for an ordinary one, which is told by its facts. */
 function summarizeVictory({ record, neighbors }: FactSubject, moment: PlaybackMoment): Claim[] | null {
   const { fact } = record
   if (fact.kind !== 'BecameLeader' || !doGuaranteesHold(moment.frame)) return null
@@ -360,7 +365,9 @@ function describeDefeat({ record: { fact }, topic }: FactSubject, { frame }: Pla
   return [say('lacksVotes', { ...values, votes, needed }), ...refusal, ...silence]
 }
 
-/** A heartbeat records no fact of its own, but the reply in its event shows who has received it. */
+/**
+ * Says that a heartbeat tells a server who leads. A heartbeat records no fact, so the servers are read from its reply.
+ */
 function describeAnnouncement(
   { record: { fact }, firstEvent: event }: FactSubject,
   { messages }: PlaybackMoment,

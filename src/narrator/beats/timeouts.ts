@@ -53,7 +53,7 @@ export function explainByRandomTimeouts(
     didAllTimeOutNaturally &&
     didOnlySomeTimeOut &&
     event < MAX_EVENTS_BEFORE_FIRST_ELECTION &&
-    // The stage of a timeout is shown before the candidacy that is its fact.
+    // Add the candidacy to the facts, which lack it while the earlier stage of its timeout is shown.
     findFirstRace([...facts, first])?.event === event
   return isFirstRace ? describeFirstTimeouts(servers) : null
 }

@@ -46,7 +46,7 @@ const NEEDS_DETAIL: readonly FactKind[] = ['BugTriggered', 'Impossible', 'Comman
 export function describeWholeEvents(subject: FactSubject, moment: PlaybackMoment): Claim[] {
   const { record, neighbors } = subject
   const groups = describeGroups(subject, moment)
-  // That a held message has arrived leaves room for the reason behind what it caused.
+  // Do not count a held message's arrival as a group, so that what it caused still gets its second sentence.
   const main = groups.length > 1 ? groups.filter(({ fact }) => fact.kind !== 'MessageArrived') : groups
   const [only] = main.length === 1 ? main : []
   const detail = only?.needsDetail === false ? only.detail : undefined

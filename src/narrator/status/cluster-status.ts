@@ -29,7 +29,9 @@ export interface Caption extends Pick<Explanation, 'isCutOff' | 'lesson'> {
 }
 
 const COMMAND_INVITATION = remark('Try sending a command.')
-/** Unlike a stroke, this gesture starts in the same way with a finger and with a mouse. */
+/**
+ * The invitation suggests a drag and not a stroke, because a drag starts the same way with a finger and with a mouse.
+ */
 const DRAG_INVITATION = remark('Try dragging a server to cut it off.')
 
 /** Whether a sentence asks the user to act on the cluster. */

@@ -138,13 +138,15 @@ function describeCutLink({ from, to, recentWinners }: StandingCause, frame: Fram
   const pair = { servers: [from, to].sort((a, b) => a - b) }
   const isOnlyCutLink = cuts.flat().every((id) => pair.servers.includes(id))
   const isCutBothWays = isCut(frame, to, from)
-  // The one whose log has fallen behind can still depose the other, but may never win again (§5.4.1).
+  // Say that both keep winning only if their logs are equal. A server whose log is behind can still depose the other,
+  // but may never win again (§5.4.1).
   const areLogsEqual = compareLogRecency(getServer(frame, from), getServer(frame, to)) === 0
   const doBothKeepWinning =
     areLogsEqual &&
     new Set(recentWinners).size === 2 &&
     recentWinners.every((id) => pair.servers.includes(id))
-  // Each election that it loses leaves the race open to the servers that reach both.
+  // The elections end by themselves if `to` lacks a committed entry. It then loses each one, until a server that
+  // reaches both wins.
   const endsByItself = getServer(frame, to).lastIndex < highestCommitIndex
   const remedy = isOnlyCutLink
     ? stateClaim(endsByItself ? 'thirdServerWillWin' : 'restoreLinkToSettle', pair)

@@ -9,11 +9,13 @@ import type { Cluster, Explanation } from './problem.ts'
 import { needsNoRemedy } from './remedies.ts'
 import { getRoundTrip } from './timing.ts'
 
-/** A follower that returns may need two: the snapshot that the leader began to send, and then its latest. */
+/**
+ * The fewest snapshots that count as repeated. A returning follower may need two: one under way, and then the latest.
+ */
 const MIN_SNAPSHOTS = 3
 /** How many facts back to look, which is several hundred commands. */
 const MAX_LOOKBACK = 5000
-/** The snapshots before one of these had another cause. */
+/** The facts after which snapshots are counted afresh, because the earlier ones had another cause. */
 const FRESH_STARTS: readonly FactKind[] = ['SettingsChanged', 'ServerRestarted', 'ServerResumed', 'Healed']
 /** The numbers of entries that the advice can name. They are few, so that it does not change as snapshots grow. */
 const RETAINED_COUNTS = [20, 50, 100, 200, 500, 1000]

@@ -116,7 +116,8 @@ export function toCaptionSubject(beat: Beat, moment: PlaybackMoment): FactSubjec
   // A round of votes that has only begun may have nothing but refusals so far.
   const first = keyRecords[0] ?? (neighbors[0] as FactRecord)
   if (stage !== undefined) return { ...fields, record: first, neighbors }
-  // The latest of the similar facts is the one that the picture shows. Among faults, the user has just caused it.
+  // Take the latest of the similar facts, because the picture shows that one. Among faults, take the latest of all,
+  // which the user has just caused.
   const keyRecord =
     keyRecords.findLast((record) => isFaultTopic(beat.topic) || canShareSentence(record, first)) ?? first
   // A more important fact of the same event, such as a bug, becomes the headline. Adopting a term never does,

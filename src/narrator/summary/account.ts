@@ -156,7 +156,7 @@ export class Account implements SimulationObserver {
       case 'EntriesErased':
       case 'SnapshotInstalled':
         return void this.erasing.push(fact.server)
-      // A snapshot may compact the applied entries in this very event.
+      // Observe the log as soon as entries are applied, because a snapshot may compact them in the same event.
       case 'Applied':
         return this.observeLog(this.serverOf(fact.server))
       case 'PreVoteStarted':

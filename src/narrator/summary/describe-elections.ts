@@ -57,7 +57,7 @@ export function chooseHeading(view: PartView): Pick<SummaryPanel, 'heading' | 't
   }
 }
 
-/** More victories than this before the heading's share one sentence. */
+/** If a part has more victories than this besides the heading's, they share one sentence. */
 const MAX_SINGLE_VICTORIES = 2
 
 /** Lists what could be said of a part's elections and leaders. */
@@ -106,13 +106,15 @@ function describeVictory(
   const changes = within(account.lives.changes, part)
   if (changes.every(({ life }) => life.entry.command.kind === 'NoOp'))
     return line('needed', event, { id: 'wins', server, term, voters })
-  // The heading says who wins. The sentence says when, if anything but a restart came before.
+  // The heading already names the winner. Repeat that only to show its order after another victory, a change of a log,
+  // or a fault other than a restart.
   const isPreceded =
     followsOthers ||
     changes.some((change) => change.event < event) ||
     within(account.faults, part).some((fault) => fault.event < event && fault.claim.id !== 'restart')
   if (isPreceded) return line('needed', event, { id: 'winsTerm', server, term })
-  // After a candidate has failed for its log, the reader wants to know who votes for this one.
+  // Name the voters if the previous term's candidate was refused for its log, so that the reader sees who accepts this
+  // one.
   const followsRefusal =
     !winners.has((term - 1) as Term) &&
     account.refusals.some((old) => old.why === 'LogBehind' && old.term === term - 1)
@@ -179,7 +181,8 @@ function describeDefeats(view: PartView): Line[] {
     lines.push(line(isToldByRefusal ? 'filler' : 'major', highest.event, claim))
   }
 
-  // One pre-vote that comes to nothing is usual when another server is first.
+  // Mention only servers that ask for pre-votes repeatedly, because one futile round is usual when another server is
+  // first.
   const askers = groups(listFacts(facts, 'PreVoteStarted'), ({ server }) => server).filter(
     ([server, rounds]) => rounds.length > 1 && !campaigns.some((campaign) => campaign.server === server),
   )
@@ -194,7 +197,10 @@ function describeDefeats(view: PartView): Line[] {
   return lines
 }
 
-/** Tells the last time that a leader gave up its office for each reason. A successor's RequestVote goes without saying. */
+/**
+ * Tells the last step-down or handover of each kind. Leaves out one for the RequestVote of the successor, which is
+ * usual.
+ */
 function describeDepartures({ facts, winners }: PartView): Line[] {
   const departures = facts.flatMap(({ event, fact }): Line[] => {
     if (fact.kind === 'TimeoutNowTaken')

@@ -10,7 +10,10 @@ import { listFacts, within } from './parts.ts'
 /** A part with more faults and repairs than `all` tells only the `last` few, and counts the others. */
 const MAX_FAULTS = { all: 5, last: 3 } as const
 
-/** How far an entry got shows a lost request, but nothing else shows why a client retries. */
+/**
+ * How much a dropped message matters, by its kind. The logs already show a lost AppendEntries, but nothing else shows
+ * why a client retries.
+ */
 const DROP_WEIGHTS: Partial<Record<MessageKind, Line['weight']>> = {
   AppendEntries: 'minor',
   ClientReply: 'needed',
@@ -50,7 +53,8 @@ export function describeFaults(view: PartView): Line[] {
 
 /** Tells the last kind of message that the user dropped, and the last delay or duplicate. */
 function describeMessageFaults({ account, part, facts }: PartView): Line[] {
-  // What a leader sent just before it crashed is told by how far its entries got.
+  // Leave out the dropped AppendEntries of a leader that crashes in this part, because the part says how far its
+  // entries got.
   const crashes = within(account.faults, part).flatMap(({ claim }) =>
     claim.id === 'crash' ? claim.servers : [],
   )

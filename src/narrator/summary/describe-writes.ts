@@ -99,7 +99,10 @@ function describeUncommitted(view: PartView, added: readonly LogChange[]): Line[
   })
 }
 
-/** Divides commits at the faults, victories and answers between them, whose order matters, if that leaves few. */
+/**
+ * Groups the commits between faults, victories and answers, so that they are told in order. If that makes too many
+ * groups, returns one.
+ */
 function divideCommits({ account, part, facts }: PartView, commits: readonly LogChange[]): LogChange[][] {
   const answers = listFacts(facts, 'ClientAnswered').filter(({ client }) => client === MANUAL_CLIENT_ID)
   const others = [...within(account.faults, part), ...listFacts(facts, 'BecameLeader'), ...answers]
@@ -126,7 +129,7 @@ function describeCommits(view: PartView, commits: readonly LogChange[], headingT
     return [line('needed', event, { id: 'committedWith', entries, earlier: name(listLives(earlier)) })]
   }
 
-  // An earlier leader's commit must not seem to be the work of the one in the heading.
+  // Name the server that commits if it is not the heading's leader, who would otherwise seem to have done it.
   const { server } = told[0] as LogChange
   const isByOther = told.every(
     (commit) => commit.server === server && commit.life.commit?.term !== headingTerm,

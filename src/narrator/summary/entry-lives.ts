@@ -43,7 +43,10 @@ export function holds(log: Log, { entry, commit }: EntryLife): boolean {
   return entry.index <= log.length && areEntriesEqual(entryAt(log, entry.index), entry)
 }
 
-/** After data loss, two entries can be committed at one index. A snapshot has only the one that its server kept. */
+/**
+ * Whether a server has already replaced an entry with another at its index. After data loss, both can be committed, but
+ * the server's snapshot has only the one that it kept.
+ */
 const wasReplaced = (id: ServerId, life: EntryLife, atIndex: readonly EntryLife[] = []): boolean =>
   life.removedFrom.has(id) && atIndex.some((other) => other.gotIn.has(id) && !other.removedFrom.has(id))
 

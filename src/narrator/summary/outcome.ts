@@ -84,7 +84,8 @@ function createFateFinder({
     lastCommitted !== undefined && (entry.index <= lastCommitted.index || entry.term < lastCommitted.term)
   const findFateOfPromise = (own: EntryLife[]): Fate => {
     if (!world.hosts.some(({ server }) => own.some((life) => holds(server.log, life)))) return 'isNowhere'
-    // A leader that is older than the write has no reason to have it.
+    // A leader counts as lacking a write only if its term is at least the entry's, because an earlier leader need not
+    // have it.
     const isLacking =
       leader !== undefined &&
       own.every((life) => life.entry.term <= leader.currentTerm && !holds(leader.log, life))

@@ -33,7 +33,7 @@ export function buildPanelLogs(
   const newEntries = servers.flatMap(({ id: server, entries }) =>
     entries.flatMap((entry) => {
       const life = account.lives.lifeOf(entry)
-      // One that was removed and came back is not new.
+      // An entry is new only if the part first adds it to this log, and not if it removes it and brings it back.
       const firstChange = changes.find((change) => change.server === server && change.life === life)
       return firstChange?.kind === 'added' ? { server, index: entry.index } : []
     }),
@@ -55,7 +55,7 @@ function chooseColumns({ account, part, world }: PartView): SummaryPanel['column
   const isErasureNear = longest - firstErased < MAX_PANEL_COLUMNS - 1
   const firstToShow = Math.min(firstDifferent, isErasureNear ? firstErased : longest)
   const first = Math.max(1, Math.min(firstToShow - 1, longest - MIN_COLUMNS + 1))
-  // An ellipsis for one entry would save nothing.
+  // Show the first entry if it would be the only hidden one, because an ellipsis takes as much room.
   if (longest - first < MAX_PANEL_COLUMNS - 1 && first === 2) return { first: 1, last: longest }
   if (longest - first < MAX_PANEL_COLUMNS) return { first, last: longest }
   // The logs differ in more columns than there is room for. The last of those are the most recent.

@@ -1,6 +1,6 @@
-// Divides a run into the parts that get a panel. Raft's own chapters are its terms, so a part ends just before the
-// campaign that brings a new leader. It also ends before a server returns to logs that differ, which is the last sight
-// of that difference, and at a violation.
+// Divides a run into the parts that get a panel. A part ends just before the campaign that brings a new leader, and at
+// a violation. It also ends just before a server returns to logs that differ, so that its panel shows them before the
+// repair.
 
 import { bisector, groups, sort } from 'd3-array'
 import type { Term } from '#core/base/ids.ts'
@@ -85,7 +85,10 @@ export function divideRun(account: Account, winners: Winners, end: SummaryPositi
 
 const isDecision = (kind: FactKind): boolean => kind === 'BecameLeader' || kind === 'VoteSplit'
 
-/** Lists where the campaigns begin that win and, `withSplits`, where those of each split vote do. */
+/**
+ * Lists the start of each winning campaign. With `withSplits`, also lists that of the first campaign in each split
+ * vote.
+ */
 function listCampaignStarts(account: Account, winners: Winners, withSplits: boolean): SummaryPosition[] {
   const splitTerms = new Set(withSplits ? listFacts(account.facts, 'VoteSplit').map(({ term }) => term) : [])
   return account.campaigns

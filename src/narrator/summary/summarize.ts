@@ -75,7 +75,10 @@ function buildPanel(view: PartView): SummaryPanel {
   return { from: part.from, to: part.to, ...title, sentences, ...logs, hasViolation }
 }
 
-/** A sentence gives an entry's index and term if it leaves out another entry with the same command. */
+/**
+ * Returns the function that prepares entries for a sentence. It marks an entry as ambiguous, so that its index and term
+ * are given, if the sentence leaves out another with the same command.
+ */
 function createEntryNamer({ lives }: Account): PartView['name'] {
   const labelOf = ({ entry }: EntryLife) => JSON.stringify(entry.command)
   const countByLabel = (list: readonly EntryLife[]) => rollup(list, ({ length }) => length, labelOf)
@@ -89,7 +92,9 @@ function createEntryNamer({ lives }: Account): PartView['name'] {
   }
 }
 
-/** A script sets these to keep a client from retrying, which the panels show well enough. */
+/**
+ * The settings that a summary omits. A script sets them to keep a client from retrying, which the panels show anyway.
+ */
 const UNTOLD_SETTINGS: readonly string[] = ['clientTimeout', 'clientBackoff', 'clientPatience']
 
 function describeSettings(all: Settings): SummaryClaim[] {
