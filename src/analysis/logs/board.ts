@@ -3,7 +3,7 @@
 
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { compareLogEnds, type LogEndPosition } from '#core/raft/model/log.ts'
+import { compareLogEnds, type LogEndPosition } from '#core/raft/model/log-end.ts'
 
 /** What the user entered for one server on the log board. A field is `null` if it was left unspecified. */
 export interface LogBoardServer {

@@ -10,7 +10,7 @@ import {
   listLearners,
   NO_CONFIGURATION,
 } from '#core/raft/model/configuration.ts'
-import { compareLogEnds } from '#core/raft/model/log.ts'
+import { compareLogEnds } from '#core/raft/model/log-end.ts'
 import type { RaftPeerState, Role } from '#core/raft/model/server.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'

@@ -4,7 +4,7 @@
 import { isLeaderStickinessEnabled } from '#core/raft/election/check-quorum.ts'
 import { isKeyValueWrite } from '#core/raft/model/commands.ts'
 import { majoritySize } from '#core/raft/model/configuration.ts'
-import { compareLogEnds } from '#core/raft/model/log.ts'
+import { compareLogEnds } from '#core/raft/model/log-end.ts'
 import {
   type AppendEntries,
   type AppendEntriesReply,

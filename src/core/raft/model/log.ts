@@ -4,6 +4,7 @@
 import { AssertionFailedError, assert } from '../../base/assert.ts'
 import { type LogIndex, logIndex, type Term, term } from '../../base/ids.ts'
 import { type EntryPayload, isSamePayload, type RequestId } from './commands.ts'
+import { compareLogEnds } from './log-end.ts'
 
 /** A log entry's index and term. */
 export interface EntryId {
@@ -64,19 +65,6 @@ export const lastTerm = (log: Log): Term => termAt(log, lastIndex(log))
 
 /** Returns the index and term of the last entry. Both are 0 for an empty log. */
 export const lastEntryId = (log: Log): EntryId => ({ index: lastIndex(log), term: lastTerm(log) })
-
-/** The term and index of a log's last entry. Both are 0 for an empty log. */
-export interface LogEndPosition {
-  readonly term: number
-  readonly index: number
-}
-
-/**
- * Compares two logs by their ends: the later last term wins, and with equal terms the longer log (§5.4.1). The result
- * is positive if `a` is more up-to-date than `b`, negative if it is less, and 0 if they are equally up-to-date.
- */
-export const compareLogEnds = (a: LogEndPosition, b: LogEndPosition): number =>
-  a.term - b.term || a.index - b.index
 
 /** Whether the candidate's log is less up-to-date than the voter's, so that the vote is refused (§5.4.1). */
 export const isLogBehind = (candidate: Log, voter: Log): boolean =>

@@ -1,6 +1,6 @@
 import { isLogEndUpToDate } from '#analysis/logs/board.ts'
 import type { Term } from '#core/base/ids.ts'
-import type { LogEndPosition } from '#core/raft/model/log.ts'
+import type { LogEndPosition } from '#core/raft/model/log-end.ts'
 
 /**
  * An immutable log, reduced to the terms of its entries, for the search that explains user-entered logs.

@@ -4,7 +4,7 @@
 
 import { isLogEndUpToDate, type LogBoardState } from '#analysis/logs/board.ts'
 import { type ServerId, serverId, type Term } from '#core/base/ids.ts'
-import type { LogEndPosition } from '#core/raft/model/log.ts'
+import type { LogEndPosition } from '#core/raft/model/log-end.ts'
 
 interface Vote {
   readonly server: ServerId

@@ -1,7 +1,8 @@
 // Queries on the Raft logs and messages that a trace shows. Unlike in a running server, an entry's term may be unknown,
 // so comparisons report only the differences that are certain.
 
-import { compareLogEnds, type Log, type LogEntry } from '#core/raft/model/log.ts'
+import type { Log, LogEntry } from '#core/raft/model/log.ts'
+import { compareLogEnds } from '#core/raft/model/log-end.ts'
 import type { RecordedEntryId, TraceMessage } from '../events/parsed-line.ts'
 
 /** Stands for the term of an entry where the trace does not show it. */
