@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'vitest/config'
-import { APP_PORT } from './src/cli/port.ts'
 import { BUILD_CHECKS, compiledContentPlugin } from './src/dev/bundle/bundle.mjs'
 import { TEST_TAGS } from './src/dev/test-sizes/tags.ts'
 import { catalogPlugin } from './src/dev/vite/catalog-plugin.ts'
@@ -78,8 +77,6 @@ export default defineConfig({
   },
   // The development server does not scan workers, and reloads the page when it meets a new dependency.
   optimizeDeps: { entries: ['*.html', 'src/tools/build-raft/worker/main.ts'] },
-  // With `npm start -- --host`, the room may know this computer by any name. Only the built app is served.
-  preview: { port: APP_PORT, allowedHosts: true },
   build: {
     outDir: 'dist',
     sourcemap: false,

@@ -1,15 +1,18 @@
-// `whitewater` with no command: serves the built visualizer, and prints its address.
+// `whitewater` with no command, which `npm start` runs too: serves the built visualizer, and prints its address.
 
 import { once } from 'node:events'
-import { createServer, type Server } from 'node:http'
+import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
+import { resolve, sep } from 'node:path'
+import compression from 'compression'
 import serveStatic from 'serve-static'
 import { messageOf, parseArguments, printOutput, UsageError } from './command.ts'
 import { APP_PORT, adviseOnTakenPort, isPortTaken } from './port.ts'
 
 const ALL_ADDRESSES = '0.0.0.0'
 const MAX_PORT = 65_535
+const KEEP_FOR_A_YEAR = 'public, max-age=31536000, immutable'
 
 /** Where the server listens. */
 interface ServeOptions {
@@ -20,7 +23,7 @@ interface ServeOptions {
 /** Reads `--host` and `--port`. Throws a `UsageError` if they are invalid, or if there is any other argument. */
 export function parseServeOptions(usage: string, args: readonly string[]): ServeOptions {
   const { values } = parseArguments(usage, {
-    // `--host` needs no address, as with `npm start`, but `parseArgs` has no optional values.
+    // `--host` needs no address, but `parseArgs` has no optional values.
     args: args.map((arg, i) =>
       arg === '--host' && (args[i + 1]?.startsWith('-') ?? true) ? `--host=${ALL_ADDRESSES}` : arg,
     ),
@@ -39,17 +42,13 @@ export function parseServeOptions(usage: string, args: readonly string[]): Serve
 
 /** Serves the files in `folder`, and prints where to open them. Throws a `UsageError` if it cannot listen. */
 export async function serve(folder: string, { host, port }: ServeOptions): Promise<Server> {
-  const takenPort = new UsageError(adviseOnTakenPort(port, 'whitewater', '--port'))
-  if (await isPortTaken(port)) throw takenPort
-  const sendFile = serveStatic(folder, { redirect: false })
-  const server = createServer((request, response) =>
-    sendFile(request, response, (error) => {
-      if (response.headersSent) return void response.destroy()
-      // The headers of the file, such as its length, may already be set.
-      for (const name of response.getHeaderNames()) response.removeHeader(name)
-      response.writeHead(error?.status ?? 404).end()
-    }),
+  const takenPort = new UsageError(
+    process.env['npm_lifecycle_event'] === 'start'
+      ? adviseOnTakenPort(port, 'npm start', '-- --port')
+      : adviseOnTakenPort(port, 'whitewater', '--port'),
   )
+  if (await isPortTaken(port)) throw takenPort
+  const server = createServer(createFileHandler(folder))
   await once(server.listen(port, host), 'listening').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'EADDRINUSE') throw takenPort
     throw new UsageError(`Whitewater did not start: ${messageOf(error)}\nChoose another --host or --port.`)
@@ -60,6 +59,34 @@ export async function serve(folder: string, { host, port }: ServeOptions): Promi
     : [formatUrl(host, port)]
   printOutput(`Whitewater is running at ${addresses.join('\n')}\nPress Ctrl+C to stop it.`)
   return server
+}
+
+/** Answers with compressed files. A browser may keep those with a hash in their name, and must revalidate the others. */
+function createFileHandler(folder: string): RequestListener {
+  const hashedFolder = resolve(folder, 'assets') + sep
+  const sendFile = serveStatic(folder, {
+    redirect: false,
+    setHeaders(response, path) {
+      response.setHeader('Cache-Control', path.startsWith(hashedFolder) ? KEEP_FOR_A_YEAR : 'no-cache')
+      response.setHeader('Vary', 'Accept-Encoding') // `compression` leaves it out of a 304.
+    },
+  })
+  // Its types ask for Express, but it needs only Node's request and response.
+  const compress = compression({
+    // A range counts the bytes of the uncompressed file.
+    filter: (request, response) => response.statusCode === 200 && compression.filter(request, response),
+  }) as typeof sendFile
+  return (request, response) =>
+    compress(request, response, () =>
+      sendFile(request, response, (error) => sendError(response, error?.status ?? 404)),
+    )
+}
+
+function sendError(response: ServerResponse, status: number): void {
+  if (response.headersSent) return void response.destroy()
+  // The headers of the file, such as its length, may already be set.
+  for (const name of response.getHeaderNames()) response.removeHeader(name)
+  response.writeHead(status, { 'Cache-Control': 'no-store' }).end()
 }
 
 const formatUrl = (host: string, port: number): string =>
