@@ -37,7 +37,7 @@ test('installed from a git URL, the package serves the visualizer and runs a com
   await run('git', [...git, 'add', '--all'], ROOT)
   await run('git', [...git, 'commit', '--no-gpg-sign', '--no-verify', '--message', 'Test'], ROOT)
 
-  await install(`git+${pathToFileURL(source)}`)
+  await install('--allow-git=root', `git+${pathToFileURL(source)}`)
   await expectToServeAndSimulate(page)
 })
 
@@ -60,14 +60,15 @@ test('so it does from the packed archive, with its other commands and its licens
 
   const licenses = await readFile(join(folder, PACKAGE, 'dist-cli/licenses.txt'), 'utf8')
   expect(licenses).toMatch(/^acorn [\d.]+\nLicense: MIT/m)
+  expect(licenses).toMatch(/^compression [\d.]+\nLicense: MIT/m)
   expect(licenses).toMatch(/^serve-static [\d.]+\nLicense: MIT/m)
   expect(licenses).not.toMatch(/^react /m)
 })
 
 /** Installs the package, and checks that it brings neither other packages nor its source. */
-async function install(spec: string): Promise<void> {
+async function install(...args: string[]): Promise<void> {
   await writeFile(join(folder, 'package.json'), '{}')
-  await npm(['install', '--prefer-offline', '--no-audit', '--no-fund', spec], folder)
+  await npm(['install', '--prefer-offline', '--no-audit', '--no-fund', ...args], folder)
   const installed = await readdir(join(folder, 'node_modules'))
   expect(installed.filter((name) => !name.startsWith('.'))).toEqual(['whitewater'])
   const files = await readdir(join(folder, PACKAGE))
@@ -87,7 +88,8 @@ async function expectToServeAndSimulate(page: Page): Promise<void> {
   try {
     const url = `http://localhost:${port}/`
     await expect.poll(() => output).toContain(url)
-    await page.goto(url)
+    const response = await page.goto(url)
+    expect(response?.headers()).toMatchObject({ 'content-encoding': 'br', 'cache-control': 'no-cache' })
     await expect(leaderButton(page)).toBeVisible({ timeout: 60_000 })
     expect((await fetch(`${url}package.json`)).status).toBe(404)
     await page.close()
