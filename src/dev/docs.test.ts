@@ -41,7 +41,7 @@ test.for(DOCUMENTS)('the links, paths and commands in %s exist', (path) => {
   expect([...brokenLinks, ...missingPaths, ...unknownScripts]).toEqual([])
 })
 
-test.for(['README.md', 'README.zh-CN.md', 'docs/cli.md'])('%s runs the archive of this version', (path) => {
-  const versions = listMatches(readFileSync(path, 'utf8'), /npx \.\/whitewater-(\S+)\.tgz/g)
+test.for(['README.md', 'README.zh-CN.md', 'docs/cli.md'])('%s names the files of this version', (path) => {
+  const versions = listMatches(readFileSync(path, 'utf8'), /whitewater-(\S+)\.(?:tgz|html)/g)
   expect(new Set(versions)).toEqual(new Set([MANIFEST.version]))
 })

@@ -51,31 +51,19 @@ export class Film {
     }
   }
 
-  async drag(from: Point, to: Point): Promise<void> {
-    await this.moveTo(from)
-    await this.pressDuring(async () => {
-      await this.moveTo(to, 1000)
-      await this.wait(600)
-    })
-  }
-
   async click(target: Locator): Promise<void> {
     await this.moveTo(await locate(target))
-    await this.pressDuring(() => this.wait(200))
+    await this.page.mouse.down()
+    this.isPressed = true
+    await this.wait(200)
+    await this.page.mouse.up()
+    this.isPressed = false
   }
 
   async encodeGif(): Promise<Uint8Array> {
     const gif = createGifWriter(this.clip, FRAME_MS)
     for (const screenshot of this.screenshots) gif.addFrame(await decodePng(this.page, screenshot))
     return gif.finish()
-  }
-
-  private async pressDuring(action: () => Promise<void>): Promise<void> {
-    await this.page.mouse.down()
-    this.isPressed = true
-    await action()
-    await this.page.mouse.up()
-    this.isPressed = false
   }
 
   private async tick(): Promise<void> {

@@ -13,10 +13,11 @@ import {
   partitionNetwork,
   scriptItemAtMs,
 } from '#core/simulation/model/script-builders.ts'
+import { loadLinkedRun } from '#narrator/summary/testing/runs.ts'
 import { openLink, QUESTIONS } from '#narrator/testing/about/questions.ts'
 import type { Box } from '#ui/pictures/common/geometry.ts'
 import { chromiumLaunchOptions } from '../../../e2e/support/chromium.mjs'
-import { planStroke } from '../../../e2e/support/gestures.ts'
+import { locate } from '../../../e2e/support/gestures.ts'
 import { startStaticServer } from '../../../e2e/support/serve.mjs'
 import { Film } from './film.ts'
 
@@ -30,8 +31,6 @@ const SLIDES = [
 const FILM_SIZE = { width: 1200, height: 640 }
 /** Hides the controls beside the caption, which play no part in the film. */
 const FILM_STYLE = '.walkthrough-buttons, .welcome-prompt, .live-caption .button { display: none !important }'
-/** With this seed, the majority elects its leader without a split vote. */
-const FILM_SEED = 26
 const PRESENT_KEY = 'p'
 const DEBUGGER_KEY = 'd'
 /** Long enough for the presenter's controls to fade out, so that they are not in the picture. */
@@ -68,8 +67,9 @@ const SCENARIO: Scenario = {
 const site = await startStaticServer('dist')
 const browser = await chromium.launch(chromiumLaunchOptions())
 try {
-  await saveAnimation('docs/split-and-repair.gif')
+  await saveAnimation('docs/crash-during-a-write.gif')
   await saveAnswer('docs/why.png')
+  await saveSummary('docs/summary.png')
   await saveSlides('docs/slides.png')
   await saveScreenshot('public/screenshot.png')
 } finally {
@@ -117,17 +117,25 @@ async function saveAnswer(path: string): Promise<void> {
   })
 }
 
-/** Films a user who cuts off the leader with a stroke, writes to both sides, and heals the network at its wall. */
+/** Saves a screenshot of the summary of the paper's Figure 8. */
+async function saveSummary(path: string): Promise<void> {
+  const { setup } = await loadLinkedRun('figure-8-directed')
+  const scenario = { ...FRESH_SCENARIO, ...setup, name: 'Figure 8' }
+  const page = await open(await encodeScenarioLink(scenario, null, { opensSummary: true }))
+  const legend = await locate(page.locator('.summary-legend'))
+  await page.screenshot({ path, clip: { x: 0, y: 0, width: 1280, height: Math.round(legend.y) + 24 } })
+}
+
+/** Films a user who directs a story: S1's entry reaches only S2, S1 crashes, and S5 wins and replaces the entry. */
 async function saveAnimation(path: string): Promise<void> {
   const script = [scriptItemAtMs(10, expireElectionTimer(1))]
   const view = { ...FRESH_SCENARIO.view, at: millis(100) }
   const page = await browser.newPage({ locale: 'en', viewport: FILM_SIZE, bypassCSP: true })
   const button = (name: string | RegExp) => page.getByRole('button', { name })
+  const server = (id: number) => button(new RegExp(`^S${id},`)).first()
   const caption = (text: RegExp) => page.getByRole('region', { name: 'Now' }).filter({ hasText: text })
   await page.clock.install()
-  await page.goto(
-    site.url + (await encodeScenarioLink({ ...FRESH_SCENARIO, seed: FILM_SEED, script, view }, null)),
-  )
+  await page.goto(site.url + (await encodeScenarioLink({ ...FRESH_SCENARIO, script, view }, null)))
   await page.addStyleTag({ content: FILM_STYLE })
   await page.waitForTimeout(FADE_OUT_MS)
   await button('Send a command').click()
@@ -135,24 +143,28 @@ async function saveAnimation(path: string): Promise<void> {
   await page.keyboard.press('Space')
   await button('Send a command').blur()
 
-  const [from, to] = await planStroke(page, [5, 1], [2, 3])
-  const film = new Film(page, await measureStage(page), { x: from.x - 80, y: from.y })
+  const film = new Film(page, await measureStage(page), { x: 700, y: 400 })
   await film.skipTo(caption(/leaderCommit/))
   await film.skipTo(caption(/^(?!.*leaderCommit)/))
-  await film.drag(from, to)
-  await film.wait(1000)
-  await film.click(button('Send to S1'))
-  await film.waitFor(caption(/is the leader of term/), 5)
-  await film.click(button(/^Send to (majority|S[345])/))
-  await film.waitFor(caption(/commits|is committed/), 4)
-  await film.click(page.locator('path.partition'))
+  await page.clock.runFor(1000) // The arrows to the state machines fade out.
+  await film.click(button('More actions'))
   await film.wait(300)
-  await film.click(button(/^Heal/))
-  await film.moveTo({ x: 0.8 * FILM_SIZE.width, y: 0.6 * FILM_SIZE.height }, 300)
-  await film.waitFor(caption(/deletes/), 5)
-  await film.wait(400)
-  await film.waitFor(page.locator('[data-invites-replay]'), 4)
+  await film.click(page.getByRole('menuitem', { name: 'Crash during a write…' }))
+  await film.wait(500)
+  await film.click(server(2))
+  await film.wait(700)
+  await film.click(button('Send and crash'))
+  await film.waitFor(button('Elect a server.'), 3)
   await film.wait(1500)
+  await film.click(server(5))
+  await film.wait(400)
+  await film.click(button('Elect S5'))
+  await film.waitFor(caption(/S5 is the leader/), 3)
+  await film.wait(1000)
+  await film.click(button('Send a command'))
+  await film.waitFor(caption(/deletes/), 5)
+  await film.waitFor(caption(/^(?!.*deletes)/), 2)
+  await film.wait(2500)
   await writeFile(path, await film.encodeGif())
   await page.close()
 }
