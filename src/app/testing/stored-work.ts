@@ -1,7 +1,7 @@
 import { IndexedDbStore } from '#services/persistence/database.ts'
 
 /** A release that has a dump of a browser's storage among its fixtures. */
-type Version = '1.7' | '2.0'
+type Version = '1.7' | '2.0' | '2.1'
 
 /** Everything that a browser had stored, with each database's records under its name. */
 interface StorageDump {
@@ -10,7 +10,7 @@ interface StorageDump {
   readonly databases: Readonly<Record<string, readonly { readonly id: string }[]>>
 }
 
-const FIXTURES = import.meta.glob<string>('./version-{1.7,2.0}/*', {
+const FIXTURES = import.meta.glob<string>('./version-{1.7,2.0,2.1}/*', {
   query: '?raw',
   import: 'default',
   eager: true,
