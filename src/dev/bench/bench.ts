@@ -47,7 +47,7 @@ import {
   runExperimentHeadless,
   runExperimentOnPage,
 } from './common/experiment-metrics.ts'
-import { type Budget, printRow, report } from './common/report.ts'
+import { NO_HIGHER, NO_LOWER, printRow, report, TOLERANCE } from './common/report.ts'
 import { CROWDED, STEADY } from './common/scenarios.ts'
 import { measureTyping } from './editor-metrics.ts'
 import { measureSummary } from './summary-metrics.ts'
@@ -87,10 +87,6 @@ const PHONE_VIEWPORT = { width: 390, height: 664 }
 const EDITED_LECTURE = '---\ntitle: Week 5\n---\n\n```include\nlesson: raft-in-45-minutes\n```\n'
 /** The ID of a slide of that lecture that shows a cluster. */
 const SLIDE_WITH_CLUSTER = 'raft-in-45-minutes_two-leaders'
-/** How much worse than the baseline a result may be, as a fraction, before it counts as more than noise. */
-const TOLERANCE = 0.1
-const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
-const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

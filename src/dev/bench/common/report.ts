@@ -1,6 +1,11 @@
 /** A limit on the measured value or, if `relative`, on its ratio to the baseline. */
 export type Budget = ({ readonly min: number } | { readonly max: number }) & { readonly relative?: true }
 
+/** How much worse than the baseline a result may be, as a fraction, before it counts as more than noise. */
+export const TOLERANCE = 0.1
+export const NO_HIGHER: Budget = { max: 1 + TOLERANCE, relative: true }
+export const NO_LOWER: Budget = { min: 1 - TOLERANCE, relative: true }
+
 /**
  * Prints a row of results, and sets the exit code if the current checkout misses its budget.
  * @param results The current checkout's value, followed by the baseline's if that was measured.

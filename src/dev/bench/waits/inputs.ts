@@ -2,7 +2,7 @@
 
 import { millis } from '#core/base/ids.ts'
 import { type Checkout, encodeLinkFor } from '../common/checkouts.ts'
-import { STEADY } from '../common/scenarios.ts'
+import { buildScenarioWithFaults, GAP_MS, STEADY } from '../common/scenarios.ts'
 import { runCommand } from './time-command.ts'
 
 /** Returns a link to a run under steady load, after so many simulated seconds. */
@@ -12,6 +12,14 @@ export const linkToRun = (checkout: Checkout, seconds: number): Promise<string> 
 /** Returns the trace of that run, which has about 500 lines for each second. */
 export const traceRun = async (checkout: Checkout, seconds: number): Promise<Buffer> =>
   runCommand(checkout, ['sim', await linkToRun(checkout, seconds), '--trace']).output
+
+/** Returns a link to the end of a run with so many writes and faults. */
+export const linkToFaults = (checkout: Checkout, interventionCount: number): Promise<string> =>
+  encodeLinkFor(
+    checkout,
+    buildScenarioWithFaults(interventionCount),
+    millis((interventionCount + 1) * GAP_MS),
+  )
 
 /** Returns the terms of five logs that share their first half, and then diverge. The longest has `length` entries. */
 export const listLogs = (length: number): number[][] =>

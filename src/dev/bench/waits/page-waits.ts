@@ -7,7 +7,6 @@ import { encodeExperimentLink } from '#tools/experiments/model/experiment-file.t
 import { encodeLinkFor } from '../common/checkouts.ts'
 import { buildExperiment } from '../common/experiment-metrics.ts'
 import { drawImages, formatLongLesson } from '../common/long-lesson.ts'
-import type { Budget } from '../common/report.ts'
 import { buildHomework } from './homework.ts'
 import { linkToRun, listLogs, traceRun } from './inputs.ts'
 import type { PrepareWait } from './time-on-page.ts'
@@ -16,7 +15,6 @@ import type { Wait } from './wait.ts'
 
 type PageWait = Wait<PrepareWait>
 
-const HALF: Budget = { max: 0.5, relative: true }
 /** An ordinary run, with a partition, a crash and three commands. It plays for 136 s. */
 const STALE_HEARTBEAT =
   '#w0.anuEkTkBBgIfAAAABBdBIHBhcnRpdGlvbiBhbmQgYSBjcmFzaAcH-pxJcQQBAXgBMe22CgEJAgIDBAMBAgUBAnEEAQF5ATIBAxmiBPelTwEiucgaAQ3L5RYBcQYBAXgBMwjzrMQBAgAAFAkrEM_z'
@@ -50,7 +48,7 @@ export const PAGE_WAITS: readonly PageWait[] = [
   ...['Video', 'GIF'].map(
     (format): PageWait => ({
       name: `stale-heartbeat as ${format}`,
-      budget: HALF,
+      rounds: 1,
       async perform(user) {
         await user.open(STALE_HEARTBEAT)
         await user.press('s')
@@ -63,7 +61,6 @@ export const PAGE_WAITS: readonly PageWait[] = [
   ),
   {
     name: 'the 45-minute lecture as PowerPoint',
-    budget: HALF,
     async perform(user) {
       await user.open(LECTURE)
       await shareLesson(user, /^PowerPoint/)
@@ -72,8 +69,6 @@ export const PAGE_WAITS: readonly PageWait[] = [
   },
   {
     name: 'Make slides of stale-heartbeat',
-    budget: HALF,
-    rounds: 3,
     async perform(user) {
       await user.open(STALE_HEARTBEAT)
       await user.click('Present')
@@ -82,8 +77,6 @@ export const PAGE_WAITS: readonly PageWait[] = [
   },
   {
     name: 'the first search',
-    budget: HALF,
-    rounds: 3,
     async perform(user) {
       await user.open(STALE_HEARTBEAT)
       return async () => {
@@ -171,32 +164,23 @@ export const PAGE_WAITS: readonly PageWait[] = [
     await shareLesson(user, /^Web page/)
     return () => user.save('Save as a web page')
   }),
-  { name: 'restore {size} lessons with an image each', isNew: true, size: 3, perform: chooseBackup },
+  { name: 'restore {size} lessons with an image each', size: 3, perform: chooseBackup },
   {
     name: 'back up {size} lessons with an image each',
-    isNew: true,
     size: 3,
     async perform(user, count) {
       await (await chooseBackup(user, count))()
       return () => user.save('Back up')
     },
   },
+  { name: 'grade {size} result files', size: 20, perform: chooseResults },
   {
-    name: 'grade {size} result files',
+    name: 'save {size} grades for Excel',
+    isNew: true,
     size: 20,
-    budget: { max: 20_000 },
     async perform(user, count) {
-      const { link, files, fullScore } = await buildHomework(count)
-      await user.open(`#/grade/${link}`)
-      const choose = await user.browse(/^Add files/, ...files)
-      return async () => {
-        await choose()
-        await user.read(new RegExp(`Students graded: ${count} `))
-        const fullScoreCount = await user.page
-          .getByText(`${fullScore} / ${fullScore}`, { exact: true })
-          .count()
-        if (fullScoreCount !== count) throw new Error(`Only ${fullScoreCount} students got the full score.`)
-      }
+      await (await chooseResults(user, count))()
+      return () => user.save('Export Excel')
     },
   },
 
@@ -249,7 +233,7 @@ export const PAGE_WAITS: readonly PageWait[] = [
 ]
 
 /** Returns a wait in the simulator, after a short and a long run. */
-function inRun(name: string, prepare: PrepareWait): PageWait {
+export function inRun(name: string, prepare: PrepareWait): PageWait {
   return {
     name: `${name} at {size} s`,
     size: 3,
@@ -304,4 +288,16 @@ async function chooseBackup(user: User, lessonCount: number): ReturnType<Prepare
   const buffer = Buffer.from(serializeBackup({ lessons, scenarios: [], images, entries: {} }))
   const choose = await user.browse('Restore…', { name: 'work.backup.json', buffer })
   return () => choose().then(() => user.read(/The backup is added/))
+}
+
+async function chooseResults(user: User, count: number): ReturnType<PrepareWait> {
+  const { link, files, fullScore } = await buildHomework(count)
+  await user.open(`#/grade/${link}`)
+  const choose = await user.browse(/^Add files/, ...files)
+  return async () => {
+    await choose()
+    await user.read(new RegExp(`Students graded: ${count} `))
+    const fullScoreCount = await user.page.getByText(`${fullScore} / ${fullScore}`, { exact: true }).count()
+    if (fullScoreCount !== count) throw new Error(`Only ${fullScoreCount} students got the full score.`)
+  }
 }

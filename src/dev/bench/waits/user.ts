@@ -3,7 +3,7 @@ import { hasSettled } from '../../../../e2e/support/settled.ts'
 import type { Checkout } from '../common/checkouts.ts'
 import { writeInputFile } from './input-file.ts'
 
-/** The baseline takes minutes for a video. */
+/** A video can take minutes. */
 const RESULT_TIMEOUT = { timeout: 900_000 }
 
 /** A file to choose in the browser's dialog. */

@@ -6,9 +6,9 @@ export interface Wait<Perform> {
   readonly name: string
   /** The size of a small input. The wait is also measured with one that is ten times as large. */
   readonly size?: number
-  /** The limit on the time, in ms or relative to the baseline. */
+  /** The limit on the time, in ms or relative to the baseline. By default, it is that of `NO_HIGHER`. */
   readonly budget?: Budget
-  /** How often to measure, if once is too noisy for the budget. The median counts. */
+  /** How often to measure, three times by default. The median counts. */
   readonly rounds?: number
   /** Whether the last release lacks the feature, so that there is no baseline. */
   readonly isNew?: boolean

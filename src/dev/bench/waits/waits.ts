@@ -1,9 +1,10 @@
 import type { Browser } from '@playwright/test'
 import { sort } from 'd3-array'
 import { type Checkout, sampleCheckouts } from '../common/checkouts.ts'
-import { type Budget, report } from '../common/report.ts'
+import { type Budget, NO_HIGHER, report } from '../common/report.ts'
 import { COMMAND_WAITS } from './command-waits.ts'
 import { PAGE_WAITS } from './page-waits.ts'
+import { STORY_WAITS } from './story-waits.ts'
 import { timeCommand } from './time-command.ts'
 import { timeOnPage } from './time-on-page.ts'
 import type { Cost, Wait } from './wait.ts'
@@ -17,7 +18,7 @@ type Measure = (checkout: Checkout, size: number) => Promise<Cost>
 /** The costs of a wait with one input. Each list has the current checkout's first. */
 interface Result {
   readonly name: string
-  readonly budget: Budget | undefined
+  readonly budget: Budget
   readonly costs: readonly Cost[]
   /** For a large input, the costs of the small one. */
   readonly smallCosts?: readonly Cost[]
@@ -30,7 +31,7 @@ export async function measureWaits(
   only: RegExp,
 ): Promise<void> {
   const waits: Wait<Measure>[] = [
-    ...PAGE_WAITS.map(
+    ...[...PAGE_WAITS, ...STORY_WAITS].map(
       (wait): Wait<Measure> => ({
         ...wait,
         perform: (checkout, size) => timeOnPage(browser, checkout, wait.perform, size),
@@ -56,7 +57,7 @@ export async function measureWaits(
 }
 
 async function measureWait(
-  { name, size, budget, rounds = 1, perform }: Wait<Measure>,
+  { name, size, budget = NO_HIGHER, rounds = 3, perform }: Wait<Measure>,
   checkouts: readonly Checkout[],
 ): Promise<Result[]> {
   const measure = async (inputSize: number): Promise<Result> => {
