@@ -63,13 +63,16 @@ function describeUncommitted(view: PartView, added: readonly LogChange[]): Line[
   const open = added.filter(({ life }) => !isCommittedBy(life, part.to.eventCount))
   const held = listFacts(facts, 'CommitHeld')
   const leader = findLeaderHost(world.hosts)?.server
-  const classify = (life: EntryLife) => {
-    const { author, entry } = life
-    const holders = listHolders(view, life)
+  const hadMajorityBefore = (life: EntryLife, event: number) => {
     // A leader without the entry may have other voters than those that the entry needs.
     const isOnLeader = leader !== undefined && holds(leader.log, life)
     const configuration = isOnLeader ? currentConfiguration(leader) : life.configuration
-    if (hasQuorum(configuration, (id) => holders.includes(id))) {
+    return hasQuorum(configuration, (id) => (life.gotIn.get(id) ?? AT_END) < event)
+  }
+  const classify = (life: EntryLife) => {
+    const { author, entry } = life
+    const holders = listHolders(view, life)
+    if (hadMajorityBefore(life, part.to.eventCount)) {
       const isHeld = held.some(
         ({ server, index, term, event }) =>
           !open.some((later) => later.life === life && later.server === server && later.event > event) &&
@@ -95,7 +98,11 @@ function describeUncommitted(view: PartView, added: readonly LogChange[]): Line[
     return [line('major', lastEventOf(open), { id: 'uncommitted', entries: name(listLives(open)) })]
   return alike.map((changes) => {
     const lives = listLives(changes)
-    return line('needed', lastEventOf(changes), { ...classify(lives[0] as EntryLife), entries: name(lives) })
+    const progress = classify(lives[0] as EntryLife)
+    // Copies beyond the majority may come after a fault, which the entry would then seem to have got past.
+    const needed = changes.filter(({ life, event }) => !hadMajorityBefore(life, event))
+    const told = needed.length > 0 && !progress.isHeld ? needed : changes
+    return line('needed', lastEventOf(told), { ...progress, entries: name(lives) })
   })
 }
 

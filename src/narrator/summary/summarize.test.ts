@@ -3,7 +3,15 @@
 import { range } from 'd3-array'
 import { expect, test } from 'vitest'
 import { byTestSize, FUZZ_SEED, splitByTestSize } from '#core/base/testing/test-size.ts'
-import { crash, ELECT_S1, put, restart, shortRun } from '#core/simulation/testing/short-scripts.ts'
+import {
+  type Act,
+  crash,
+  ELECT_S1,
+  put,
+  restart,
+  shortRun,
+  slowLink,
+} from '#core/simulation/testing/short-scripts.ts'
 import { formatSummaryText, SENTENCES, type SummaryClaim } from './sentences.ts'
 import type { RunSummary, SummaryPanel } from './summary.ts'
 import { listClaims, listSummaryProblems, type RunToSummarize, summarize } from './testing/check-summary.ts'
@@ -47,6 +55,24 @@ test('a write that is on its way to a majority when a part ends has not failed t
   const run = endRunAt(shortRun({}, ELECT_S1, [40, crash(3)], [50, put()], [61, restart(3)]))
   const claims = listClaims(summarize(run)).filter(({ id }) => id === 'reachesMinority')
   expect(claims).toMatchObject([{ servers: [], isUnderWay: true }])
+})
+
+test('a write that has a majority before a split is told before it, though another copy follows', () => {
+  const split: Act = {
+    kind: 'Partition',
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  }
+  const run = endRunAt(shortRun({ servers: 5 }, ELECT_S1, [40, slowLink(1, 2, 30)], [50, put()], [72, split]))
+  const summary = summarize(run)
+  expect(listSummaryProblems(summary, run)).toEqual([])
+  const ids = summary.panels[0]?.sentences.map(({ id }) => id)
+  expect(ids?.filter((id) => id === 'reachesMajority' || id === 'partition')).toEqual([
+    'reachesMajority',
+    'partition',
+  ])
 })
 
 test('the oracles reject a summary that has been tampered with', async () => {

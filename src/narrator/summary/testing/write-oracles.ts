@@ -39,7 +39,7 @@ export const WRITE_ORACLES = {
         !part.isCommitted(entry) &&
         (!isHeld || listHolds(entry, part).length > 0),
     ) && [
-      ...listProgress(entries, part),
+      ...(isHeld ? listProgress(entries, part) : listStepsToMajority(entries, part)),
       ...listSteps(entries.flatMap((entry) => part.within(listHolds(entry, part)))),
     ],
   uncommitted: ({ entries }, part) => checkUncommitted(entries, part),
@@ -140,6 +140,18 @@ const listHolds = (entry: LogEntry, part: Part): Change[] =>
 
 const listProgress = (entries: readonly LogEntry[], part: Part): Step[] =>
   listSteps(ofEntries(part.within([...part.run.gains, ...part.run.commits]), entries))
+
+/** Lists the steps that take entries to a majority, or all of their progress if they may have had one before the part. */
+function listStepsToMajority(entries: readonly LogEntry[], part: Part): Step[] {
+  const steps = entries.map((entry) => {
+    const gains = ofEntries(part.soFar(part.run.gains), [entry])
+    return listConfigurations(entry, part).flatMap(
+      (voters) => gains.find((_, i) => isMajorityOf(voters, listServers(gains.slice(0, i + 1))))?.step ?? [],
+    )
+  })
+  const isEarlier = ({ eventCount }: Step) => eventCount <= part.start.eventCount
+  return steps.every((own) => own.some(isEarlier)) ? listProgress(entries, part) : steps.flat()
+}
 
 const checkUncommitted = (entries: readonly LogEntry[], part: Part): Verdict =>
   entries.every((entry) => !part.isCommitted(entry) && listProgress([entry], part).length > 0) &&
