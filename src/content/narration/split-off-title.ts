@@ -1,8 +1,17 @@
 import { parseMarkup } from './markup.ts'
 import { formatTextBlock, parseTextBlocks } from './text-blocks.ts'
 
-/** English punctuation that ends a sentence rather than an abbreviation, with any closing quotes and markup. */
-const ENGLISH_SENTENCE_END = /(?<!\b(?:e\.g|i\.e|vs))[.?!][”’)*_]*(?=\s)/u
+/**
+ * What a period follows in an abbreviation: dotted letters, as in "e.g." and "Ph.D.", or a word that scholars shorten.
+ * Where one does end a sentence, the title merely takes the next sentence too.
+ */
+const ABBREVIATION =
+  /\b(?:\p{L}{1,2}\.\p{L}|al|[Aa]pprox|ca|[Cc]f|[Cc]h|Def|Dr|[Ee]qs?|esp|etc|[Ff]igs?|incl|pp?|Prof|[Rr]efs?|resp|[Ss]ect?|Tab|Thm|viz|[Vv]ol|vs)/u
+/** English punctuation that ends a sentence, with any closing quotes and markup. A bare number does not start one. */
+const ENGLISH_SENTENCE_END = new RegExp(
+  String.raw`(?:(?<!${ABBREVIATION.source})\.|[?!])[”’)*_]*(?=\s)(?!\s+\d+[.),;])`,
+  'u',
+)
 /** Chinese punctuation that ends a sentence, with any closing quotes. No space follows it. */
 const CHINESE_SENTENCE_END = /[。？！][”’）]*/u
 /** A `**` right after a Chinese sentence. It may close that sentence's bold or open the next's, so both are tried. */
