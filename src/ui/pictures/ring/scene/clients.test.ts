@@ -83,6 +83,7 @@ test('a lost write is no longer counted once it has been retried', () => {
   const { clients } = buildRingScene(playTo(800, { ...FRESH_SCENARIO, script }), { width: 620, height: 480 })
   const texts = clients[0]?.label.rows.flat().map((part) => 'text' in part && part.text)
   expect(texts).toEqual(expect.arrayContaining(['a←1: done', 'b←1: no reply']))
+  expect(clients[0]?.accessibleName).toContain('1 command pending')
 })
 
 test('a lost write that was never acknowledged is only a warning, below the write that was', () => {

@@ -105,6 +105,7 @@ export function placeClientButton(
 /** What there is to show of a client's commands. */
 interface ClientActivity {
   readonly id: ClientId
+  /** The unanswered commands, without a first attempt that a retry has replaced. */
   readonly pending: readonly ClientOperation[]
   /** The command to spell out, or `undefined` if the client has sent none. */
   readonly shown: ClientOperation | undefined
@@ -121,8 +122,13 @@ function chooseActivity(
   facts: readonly FactRecord[],
   frame: Frame,
 ): ClientActivity {
-  const pending = operations.filter(isOwnCommand)
+  const open = operations.filter(isOwnCommand)
   const finished = done.filter(isOwnCommand).map((operation) => markIfExpired(operation, facts))
+  const isSuperseded = (write: ClientOperation) =>
+    write.once &&
+    !expectsReply(write, open, frame) &&
+    [...open, ...finished].some((later) => isRetryOf(later, write))
+  const pending = open.filter((write) => !isSuperseded(write))
   const last = finished.at(-1)
   const staleRead = last !== undefined && isStaleRead(facts, id, last) ? last : null
   const acknowledged = finished.findLast(
@@ -134,22 +140,11 @@ function chooseActivity(
     return { id, pending, acknowledged, staleRead, shown, others: [] }
   // The client lists the failed commands that Retry offers, so that the two agree.
   const failed = finished.some(({ once, result }) => once && result === null)
-    ? listUnansweredCommands([{ pending, done: finished }]).filter(
+    ? listUnansweredCommands([{ pending: open, done: finished }]).filter(
         (write) => write !== shown && write.once && finished.includes(write),
       )
     : []
-  const isSuperseded = (write: ClientOperation) =>
-    write.once &&
-    !expectsReply(write, pending, frame) &&
-    [...pending, ...finished].some((later) => isRetryOf(later, write))
-  return {
-    id,
-    pending,
-    acknowledged,
-    staleRead,
-    shown,
-    others: [...failed, ...others.filter((write) => !isSuperseded(write))],
-  }
+  return { id, pending, acknowledged, staleRead, shown, others: [...failed, ...others] }
 }
 
 const expectsReply = (
