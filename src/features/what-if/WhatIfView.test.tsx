@@ -14,6 +14,9 @@ import {
 import { millis } from '#core/base/ids.ts'
 import { FRESH_SCENARIO, type Scenario } from '#core/scenario/scenario.ts'
 import { scriptItemAt } from '#core/simulation/testing/observed-run.ts'
+import { finishPendingWork } from '#engine/client/testing/finish-pending-work.ts'
+import { parseEditJournal } from '#services/persistence/journal.ts'
+import { scenarioRepository } from '#services/persistence/scenario-repository.ts'
 import { startComparison, uiStore, useUiState } from '#services/ui-state/ui-store.ts'
 import { useRunState } from '#ui/components/hooks/run-context.ts'
 import { timelineCamera } from '#ui/debugger/timeline/camera.ts'
@@ -168,6 +171,17 @@ test('leaving offers the user’s changes again, but only if there are any', asy
   await act(() => vi.dynamicImportSettled())
   await wait()
   expect(listCrashed()).toEqual(['S1', 'S3'])
+})
+
+test('the user’s changes are saved as a scenario of their own', async () => {
+  await renderComparison(80)
+  await press('3', 'x')
+  await act(finishPendingWork)
+  const saved = await scenarioRepository.latest()
+  expect(saved).toMatchObject({ name: 'What if: Fresh cluster', left: true })
+  expect(parseEditJournal(saved?.journal ?? '', saved?.view)).toMatchObject({
+    edits: { scenario: { script: [...VARIANT.script, { act: { kind: 'Crash', server: 3 } }] } },
+  })
 })
 
 test('Escape clears the selection first, and then leaves, paused where the comparison began', async () => {

@@ -1,9 +1,11 @@
 import { createContext, useContext, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
+import { t } from '#core/i18n/translate.ts'
 import { getThrottledRunStores } from '#engine/client/run/throttled-stores.ts'
 import { startSimulationWorker } from '#engine/client/workers/simulation-client.ts'
-import { keepEditsOnSlides } from '#services/lesson-player/improvised-runs.ts'
-import { type ComparisonOptions, isPresenting } from '#services/ui-state/ui-store.ts'
+import { keepEdits, nameAfterSlide } from '#services/lesson-player/improvised-runs.ts'
+import { sanitizeNameInput } from '#services/persistence/names.ts'
+import type { ComparisonOptions } from '#services/ui-state/ui-store.ts'
 import { useRun } from '#ui/components/hooks/run-context.ts'
 import { useDeep } from '#ui/components/hooks/use-deep.ts'
 import { type Changes, describeChanges } from './claims/changes.ts'
@@ -46,7 +48,8 @@ export function useStartRunComparison(whatIf: ComparisonOptions): RunComparison 
     if (whatIf.savedState !== undefined && closeIfOutdated(original)) return
     const started = startRunComparison(original, whatIf, startSimulationWorker)
     const stopAutosave = autosaveRunComparison(started, whatIf)
-    keepEditsOnSlides(started.variant, original, () => isPresenting() && hasOwnChanges(started.variant))
+    const getName = () => sanitizeNameInput(t('What if: {name}', { name: nameAfterSlide(original) }))
+    keepEdits(started.variant, () => hasOwnChanges(started.variant), getName)
     setComparison(started)
     return () => {
       setComparison(null)

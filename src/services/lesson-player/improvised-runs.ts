@@ -1,8 +1,9 @@
-// Returning to a slide undoes what the presenter has done to its cluster, and ends any detour. So the runs that come
-// about during a lecture are saved as scenarios of their own, which the Scenarios dialog lists.
+// Returning to a slide undoes what the presenter has done to its cluster, and closing a detour or a comparison ends its
+// run. Such runs are saved as scenarios of their own, which the Scenarios dialog lists.
 
 import { encodeBookmark } from '#core/scenario/bookmark-codec.ts'
 import { ENGINE_VERSION, MAX_SCENARIO_NAME_LENGTH, type Scenario } from '#core/scenario/scenario.ts'
+import { translateStoredName } from '#core/scenario/stored-text.ts'
 import { trackWork } from '#engine/client/pending-work.ts'
 import { getOriginalScenario } from '#engine/client/run/edit-history.ts'
 import { memoizePerRun, type Run } from '#engine/client/run/run.ts'
@@ -22,15 +23,13 @@ import { hasUnrevealedAnswer } from './questions.ts'
 
 /** Saves every run that is improvised on a slide from now on. Later calls do nothing. */
 export const keepImprovisedRuns = memoizePerRun((run): object => {
-  keepEditsOnSlides(run, run, () => isLessonSuspended(run, getLessonStore(run).getState()))
+  const isImprovised = () => isLessonSuspended(run, getLessonStore(run).getState())
+  keepEdits(run, isImprovised, () => nameAfterSlide(run))
   return {}
 })
 
-/**
- * Saves a run after each edit that leaves it `isImprovised`.
- * @param presented The run that has the slides. It is another if `run` is the variant of a comparison.
- */
-export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => boolean): void {
+/** Saves a run after each edit that leaves it `isImprovised`, under the name that it has at the first. */
+export function keepEdits(run: Run, isImprovised: () => boolean, getName: () => string): void {
   let latest: SavedScenario | null = null
   let isAway = false
   let isChanging = false
@@ -49,8 +48,7 @@ export function keepEditsOnSlides(run: Run, presented: Run, isImprovised: () => 
       isChanging = false
       isAway = isImprovised()
       const continued = wasAway || lastOperation === 'redo' ? latest : null
-      if (isAway)
-        save(toEditedRecord(run, continued ?? { id: createRandomId(), name: nameAfterSlide(presented) }))
+      if (isAway) save(toEditedRecord(run, continued ?? { id: createRandomId(), name: getName() }))
       // Reopening is to show the moment at which the presenter went back.
       else if (continued !== null && lastOperation === 'undo')
         save({ ...continued, view, savedAt: continued.savedAt + 1 }, true)
@@ -98,7 +96,7 @@ export function nameAfterSlide(run: Run): string {
   const openQuestion = hasUnrevealedAnswer(state) ? step?.question?.text : ''
   const slide = step === undefined ? '' : getStepLabel(openQuestion ? { ...step, title: openQuestion } : step)
   const room = Math.max(MAX_SCENARIO_NAME_LENGTH / 2, MAX_SCENARIO_NAME_LENGTH - slide.length - 3)
-  const lecture = shorten(state.lesson.title || run.state.getState().scenario.name, room)
+  const lecture = shorten(state.lesson.title || translateStoredName(run.state.getState().scenario.name), room)
   return sanitizeNameInput(shorten([lecture, slide].filter(Boolean).join(' · '), MAX_SCENARIO_NAME_LENGTH))
 }
 

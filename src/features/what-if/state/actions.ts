@@ -36,12 +36,16 @@ export function cancelRunComparison({ original, variant, initialView }: RunCompa
   const hasChanges = hasOwnChanges(variant)
   pausePlayback(original)
   endComparison()
-  // A detour's comparison is not saved.
+  // A detour's comparison cannot be reopened.
   if (hasChanges && !isPresenting() && uiStore.getState().detour === null)
-    showToastUntilRunChanges(original, t('Your run does not have the “What if” changes.'), {
-      label: t('Reopen'),
-      run: () => void trackWork(restoreSavedRunComparison({ isRequested: true })),
-    })
+    showToastUntilRunChanges(
+      original,
+      t('Your run is unchanged. The “What if” run is saved under Scenarios.'),
+      {
+        label: t('Reopen'),
+        run: () => void trackWork(restoreSavedRunComparison({ isRequested: true })),
+      },
+    )
   setSelection(original, initialView.selection)
   const state = getLessonStore(original).getState()
   const isOnSlide = isPresenting() && !explainsScenario(state.lesson)
