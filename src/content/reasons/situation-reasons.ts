@@ -110,7 +110,7 @@ export const SITUATION_REASONS = {
     ),
   },
   unknownCommit: {
-    title: t('An entry can be committed without anyone knowing.'),
+    title: t('An entry can be safe without anyone knowing.'),
     citation: '§5.4.2',
     text: t(
       'An entry is safe once a majority stores it in the term that created it. But only that term’s leader was counting, and its count can be lost with it. A later leader finds out by committing an entry from its own term.',

@@ -15,7 +15,10 @@ test.for([
     ALREADY_VOTED,
     'S1 wins from term 3. S4 and S5 have already voted in term 2. In term 3, S2, S4 and S5 vote for it.',
   ],
-  ['1t1.1t1.1t4', 'S1 wins from term 5. S3 is already in term 4. In term 5, S2 and S3 vote for it.'],
+  [
+    '1t1.1t1.1t4',
+    'S1 wins from term 5. S3 is already in term 4, so a victory in an earlier term would not last. In term 5, S2 and S3 vote for it.',
+  ],
   ['1t1.1t1.1t2v3', 'S1 wins. S2 votes for it.'],
   ['1t1.1t2v0.0t2v3', 'S1 wins. S2 votes for it.'],
   ['1t1.1t1.1t4d', 'S1 wins. S2 votes for it.'],

@@ -8,7 +8,11 @@ import { formatServerName } from '../../components/format.ts'
 import { formatEntryInFull } from '../../components/selectors/members.ts'
 import type { LogCell, LogRow } from './scene/rows.ts'
 
-type DescribedRow = Pick<LogRow, 'server'> & Partial<LogRow>
+interface DescribedRow extends Partial<LogRow> {
+  readonly server: LogRow['server']
+  /** Whether `server.commitIndex` says what is committed, as in a summary, instead of what the server knows to be. */
+  readonly showsAllCommits?: boolean
+}
 
 /** Summarizes a server's log, such as "S2, leader: entries 1 to 5, known to be committed up to 3". */
 export function describeLog(row: DescribedRow): string {
@@ -19,7 +23,7 @@ export function describeLog(row: DescribedRow): string {
       : [`nextIndex ${displayIndex(peer.nextIndex)}`, `matchIndex ${displayIndex(peer.matchIndex)}`]
   const log = server.unrecorded?.includes('log')
     ? t('log unknown')
-    : joinPhrases(describeEntries(server), ...peerIndexes)
+    : joinPhrases(describeEntries(row), ...peerIndexes)
   return t('{server}: {log}', { server: describeServer(row), log })
 }
 
@@ -35,16 +39,19 @@ function describeServer({ server, isLeader, disc }: DescribedRow): string {
   )
 }
 
-function describeEntries({ lastIndex, commitIndex, snapshot, unrecorded = [] }: ServerViewModel): string {
+function describeEntries({ server, showsAllCommits }: DescribedRow): string {
+  const { lastIndex, commitIndex, snapshot, unrecorded = [] } = server
   if (lastIndex === 0) return t('no entries')
+  const index = displayIndex(commitIndex)
+  const commits = showsAllCommits
+    ? t('committed up to {index}', { index })
+    : t('known to be committed up to {index}', { index })
   const first = (snapshot?.lastCompactedIndex ?? 0) + 1
   return joinPhrases(
     snapshot !== null && t('snapshot up to {index}', { index: displayIndex(snapshot.lastIncludedIndex) }),
     first <= lastIndex &&
       t('entries {first} to {last}', { first: displayIndex(first), last: displayIndex(lastIndex) }),
-    unrecorded.includes('commit')
-      ? t('commitIndex unknown')
-      : t('known to be committed up to {index}', { index: displayIndex(commitIndex) }),
+    unrecorded.includes('commit') ? t('commitIndex unknown') : commits,
   )
 }
 

@@ -46,6 +46,11 @@ test('a wall separates the sides, and the leader of the earlier term has a hollo
   expect(texts).toEqual(['S1', 'outdated', 'S3', 'wall', 'S2', 'crown'])
 })
 
+test('the description says what is committed, and not that a server knows it', () => {
+  const [first] = buildPanelScene(createPanel(2), 14).description
+  expect(first).toContain('entries 1 to 2, committed up to 2')
+})
+
 test('consecutive new entries share an outline, which touches no other entry', () => {
   const newEntries = [1, 2, 4].map((index) => ({ server: S1, index: logIndex(index) }))
   const { shapes } = buildPanelScene({ ...createPanel(4), newEntries }, 14, 150)

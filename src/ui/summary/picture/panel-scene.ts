@@ -181,7 +181,7 @@ function pauseShape(x: number, y: number, fontSize: number): Shape {
 
 const describeServer = (panel: SummaryPanel, server: ServerViewModel): string =>
   joinPhrases(
-    describeRow(server),
+    describeRow(server, { showsAllCommits: true }),
     isOutdatedLeader(panel, server) && t('leader of an earlier term'),
     isNonVoter(panel, server) && t('not a voter'),
     panel.election !== null && listVotesOf(panel, server.id).length > 0 && formatVote(panel, server, false),

@@ -186,7 +186,10 @@ function explainRetry(
   return joinSentences(
     cause === 'already-voted'
       ? t('{servers} {count, plural, one {has} other {have}} already voted in term {term}.', values)
-      : t('{servers} {count, plural, one {is} other {are}} already in term {term}.', values),
+      : t(
+          '{servers} {count, plural, one {is} other {are}} already in term {term}, so a victory in an earlier term would not last.',
+          values,
+        ),
     t('In term {term}, {voters} {count, plural, one {votes} other {vote}} for it.', {
       term,
       voters: formatServerList(voters),

@@ -214,9 +214,9 @@ export function buildNameDisc(
 const MAX_DESCRIBED_ENTRIES = 4
 
 /** Describes a server's log for screen readers, with the term and command of its last few entries. */
-export const describeRow = (server: ServerViewModel): string =>
+export const describeRow = (server: ServerViewModel, { showsAllCommits = false } = {}): string =>
   joinPhrases(
-    describeLog({ server, isLeader: isLeading(server) }),
+    describeLog({ server, isLeader: isLeading(server), showsAllCommits }),
     ...server.entries
       .slice(-MAX_DESCRIBED_ENTRIES)
       .map(({ index, term, command }) =>
