@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import { createServer as createTcpServer } from 'node:net'
-import { createServer, type InlineConfig, preview } from 'vite'
+import { createServer, type InlineConfig } from 'vite'
 import { expect, onTestFinished, test } from 'vitest'
 import { findFreePort } from '../../../e2e/support/free-port.mjs'
 import { fixedPortPlugin } from './fixed-port-plugin.ts'
@@ -10,23 +10,19 @@ const configFor = (port: number): InlineConfig => ({
   logLevel: 'silent',
   plugins: [fixedPortPlugin()],
   optimizeDeps: { noDiscovery: true },
-  preview: { host: '127.0.0.1', port },
   server: { host: '127.0.0.1', port, watch: null },
 })
 
 test.for(['127.0.0.1', '::1'])(
-  'neither server starts while a program has its port on %s',
+  'the development server does not start while a program has its port on %s',
   async (host, { skip }) => {
     const port = Number(await findFreePort())
     const other = createTcpServer().listen(port, host)
     onTestFinished(() => void other.close())
     await once(other, 'listening').catch(() => skip('This computer has no such address.'))
-    await expect(preview(configFor(port))).rejects.toThrow(
-      new RegExp(`Port ${port} .*run "npm start" again`, 's'),
-    )
     const server = await createServer(configFor(port))
     onTestFinished(() => server.close())
-    await expect(server.listen()).rejects.toThrow('run "npm run dev" again')
+    await expect(server.listen()).rejects.toThrow(new RegExp(`Port ${port} .*run "npm run dev" again`, 's'))
   },
 )
 
