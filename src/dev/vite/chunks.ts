@@ -9,9 +9,11 @@ const STARTUP_MODULES = { start: 'app/boot/start.ts', react: 'app/boot/root.ts',
 /** The modules that a shared link or a lesson needs after startup, in the same form. */
 const LINK_MODULES = {
   'scenario-loader': 'app/scenario-loader.ts',
-  // Both modules below import this one. Without a chunk of its own, it would join that of the captions, and a lesson
+  // Both modules below import these. Without a chunk of their own, they would join that of the captions, and a lesson
   // would have to wait for them.
-  'one-way-links': 'content/narration/one-way-links.ts',
+  narration: ['one-way-links', 'sentence', 'settings', 'citation'].map(
+    (name) => `content/narration/${name}.ts`,
+  ),
   'caption-text': 'narrator/caption-text.ts',
   lesson: 'features/course/LessonRoute.tsx',
 }
@@ -21,9 +23,9 @@ const LINK_MODULES = {
  * Otherwise, the bundler may make over a hundred small chunks of the code that they share with lazily loaded modules.
  */
 export const CHUNK_GROUPS = Object.entries({ ...STARTUP_MODULES, ...LINK_MODULES }).map(
-  ([name, module], i, all) => ({
+  ([name, modules], i, all) => ({
     name,
-    test: (id: string) => id.endsWith(`/src/${module}`),
+    test: (id: string) => [modules].flat().some((module) => id.endsWith(`/src/${module}`)),
     // An earlier group has a higher priority, so it gets the modules that several groups import.
     priority: all.length - i,
   }),

@@ -20,6 +20,11 @@ const ON_DEMAND_MODULES = [
   /\/src\/core\/scenario\/(bugs\/|(settings\/setting-text|encoding\/codec|intervention-codec|validate)\.ts)/,
   /\/src\/core\/(simulation\/(world|cluster\/(clients|network))|bugs\/definitions)\.ts/,
 ]
+/**
+ * The simulator, which only a step with a goal needs on the page, and the sentences of captions. Each is larger than the
+ * rest of a lesson's code.
+ */
+const LESSON_ON_DEMAND_MODULES = ['core/simulation/world.ts', 'narrator/caption-text.ts']
 
 /**
  * Fails a build whose home page downloads too much before it runs, or imports something that should load on demand.
@@ -30,22 +35,19 @@ export const startupBudgetPlugin = (): Plugin => ({
   writeBundle(_, bundle) {
     const bytes = measureStartupGzipBytes(bundle)
     console.log(`The home page needs ${bytes} gzipped bytes, and its budget is ${MAX_STARTUP_GZIP_BYTES}.`)
-    const problems = describeEagerImports(this, bundle)
+    const problems = [...describeEagerImports(this, bundle), ...describeLessonImports(bundle)]
     if (bytes > MAX_STARTUP_GZIP_BYTES) problems.push('The home page is over its budget.')
-    if (doesLessonLoadSimulator(bundle))
-      problems.push('A lesson must not wait for the simulator on the page.')
     if (problems.length > 0) this.error([...problems, 'See src/app/boot/README.md.'].join('\n'))
   },
 })
 
-/**
- * Whether opening a lesson downloads a copy of the simulator for the main thread. That copy is larger than the rest of
- * a lesson's code, and only a step that sets the learner a goal needs it, so it must load on demand.
- */
-const doesLessonLoadSimulator = (bundle: Rolldown.OutputBundle): boolean =>
-  listChunksOf('features/course/LessonRoute.tsx', bundle)
-    .flatMap(({ moduleIds }) => moduleIds)
-    .some((id) => id.endsWith('/src/core/simulation/world.ts'))
+/** Returns a sentence for each of `LESSON_ON_DEMAND_MODULES` that opening a lesson downloads. */
+function describeLessonImports(bundle: Rolldown.OutputBundle): string[] {
+  const ids = listChunksOf('features/course/LessonRoute.tsx', bundle).flatMap(({ moduleIds }) => moduleIds)
+  return LESSON_ON_DEMAND_MODULES.filter((module) => ids.some((id) => id.endsWith(`/src/${module}`))).map(
+    (module) => `A lesson must not wait for ${module}.`,
+  )
+}
 
 function measureStartupGzipBytes(bundle: Rolldown.OutputBundle): number {
   const chunks = listStartupChunks(bundle)
