@@ -188,8 +188,9 @@ class GoalPlayer {
     const script = isFirstAttempt ? this.loadScript(scene) : []
     const lastMove = script.at(-1)
     if (lastMove === undefined) return void this.openWithMoves(current, 'ready', [])
-    const scenario = this.openCopyAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
-    this.goalForecast = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
+    this.openCopyAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
+    // Only the moves are saved, so play the last one's effects again.
+    this.onMove(current)
   }
 
   private onMove({ scene, step, question }: GoalStep): void {

@@ -258,6 +258,17 @@ test('a named attempt continues after a reload, until it is reset or reaches the
   expect(readAttempt()).toEqual(['ready', 0])
 })
 
+test('a reload plays the last move’s effects again', { tags: 'slow' }, async () => {
+  const write = clientRequest(3, buildPutCommand('x', '1'))
+  const goal = buildGoal({ goal: { down: [3] }, buttons: [write], solution: buildMoves(crashServer(3)) })
+  await (await renderGoal(goal, {}, { attemptName: 'eve' })).click('Send x←1 to S3')
+  const { now } = run.player
+  cleanup()
+  run.close()
+  await renderGoal(goal, {}, { attemptName: 'eve' })
+  expect([run.player.now, run.state.getState().frame?.highestCommitIndex]).toEqual([now, 1])
+})
+
 test('only the allowed actions are offered, and the cluster reacts to each', { tags: 'slow' }, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const { click, clickServer } = await renderGoal(
