@@ -6,7 +6,7 @@ import { RETRIED_WRITE } from '#analysis/causes/testing/cases.ts'
 import { canServerReachQuorum } from '#analysis/queries/cluster.ts'
 import type { Level } from '#analysis/story/beat.ts'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
-import { type ClaimId, formatClaim } from '#content/narration/facts/claim.ts'
+import { type ClaimId, formatClaim, stateClaim } from '#content/narration/facts/claim.ts'
 import type { ReasonId } from '#content/reasons/reason-ids.ts'
 import { isRuleId } from '#content/reasons/reasons.ts'
 import { micros, millis } from '#core/base/ids.ts'
@@ -28,11 +28,12 @@ import {
 import { TRACE } from '#engine/client/run/capabilities.ts'
 import { HeadlessPlayback } from '#engine/client/schedule/testing/play-moments.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
+import { frameOfRun } from '#engine/worker/testing/examples.ts'
 import { chooseCaption } from './caption-text.ts'
 import { chooseReason } from './choose-reason.ts'
 import { explainCaption, toAnswer } from './explain-caption.ts'
 import { describeClusterStatus } from './status/cluster-status.ts'
-import { toCaptionSubject } from './subject/caption-subject.ts'
+import { type CaptionSubject, toCaptionSubject } from './subject/caption-subject.ts'
 import { createRandomRun, SCRIPTED_RUNS } from './testing/fault-runs.ts'
 import { getPlayedRun } from './testing/played-runs.ts'
 import { loadReportedRun } from './testing/reported-runs.ts'
@@ -224,6 +225,15 @@ test('a crash that takes the majority is explained by that, and a later beat by 
   const reasonAt = (pattern: RegExp) => rests.find(({ text }) => pattern.test(text))?.reason
   expect(reasonAt(/have crashed. No leader possible/)).toBe('noMajority')
   expect(reasonAt(/succeeded. No leader possible/)).toBe('reply')
+})
+
+test('no leader for lack of servers is explained by that, even if the caption does not repeat it', () => {
+  const explain = (...crashed: number[]) => {
+    const frame = frameOfRun(shortRun({}, ELECT_S1, [50, ...crashed.map(crash)]), 60)
+    const caption = { claims: [stateClaim('noLeader')], isStatus: true as const }
+    return chooseReason({} as CaptionSubject, caption, { frame, facts: [] })
+  }
+  expect([explain(1), explain(1, 2)]).toEqual(['noLeader', 'noMajority'])
 })
 
 test('a reason says if its rule is broken, if another is, or if the servers’ rules are unknown', () => {

@@ -2,6 +2,7 @@
 // says something more surprising, such as that there are two leaders.
 
 import type { ViolationCause } from '#analysis/causes/violation-causes.ts'
+import { findRunningVoterShortage } from '#analysis/queries/cluster.ts'
 import { findRuleOfBeat } from '#analysis/story/rules.ts'
 import { isFaultTopic } from '#analysis/story/topics.ts'
 import { findDecidingRule } from '#content/algorithm/deciding-rule.ts'
@@ -136,7 +137,11 @@ export function chooseReason(
   moment: Pick<PlaybackMoment, 'frame' | 'facts'>,
 ): ReasonId | null {
   if (subject === null) return 'replication'
-  if (isStatus) return chooseStatusReason(claims)
+  if (isStatus) {
+    const reason = chooseStatusReason(claims)
+    // A status leaves out that too few servers are running once an earlier caption has said so.
+    return reason === 'noLeader' && findRunningVoterShortage(moment.frame) !== null ? 'noMajority' : reason
+  }
   const ids = claims.map(({ id }) => id)
   const { record, stage, neighbors, topic } = subject
   const triggers = topic && isFaultTopic(topic) ? FAULT_TRIGGERS : BEAT_TRIGGERS

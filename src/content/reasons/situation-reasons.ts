@@ -15,7 +15,7 @@ export const SITUATION_REASONS = {
     title: t('Nobody announces that there is no leader.'),
     citation: '§5.2',
     text: t(
-      'Only a leader accepts writes, and an election normally starts only when some server’s timer runs out. A shorter timeout would close this gap sooner, but would also replace leaders that are merely slow.',
+      'Only a leader accepts writes, and an election normally starts only when some server’s timer runs out. With a connected majority, a shorter timeout would close this gap sooner, but would also replace leaders that are merely slow.',
     ),
   },
   noMajority: {

@@ -103,6 +103,14 @@ test('an added server does not take a name that is in use', () => {
   expect(decodeClusterLogsFromUrl(encodeClusterLogsForUrl(board))).toEqual({ ok: true, board })
 })
 
+test.for(['1 1 leader term 1; 1 2; 1 2', '1 leader term 1; 1 term 2; 1'])(
+  'an outdated leader, as in %j, is a limit of the board, and not of Raft',
+  (text) => {
+    expect(answer(text)).not.toContain(sourceText('logsUnreachable'))
+    expect(answer(text)).toContain('only a leader of the latest term')
+  },
+)
+
 test.for(['1 3; 2 3', '2 1', '1 3 leader commit 3; 1 2', '1 3 leader; 1 2 commit 2'])(
   '%j is impossible in a cluster of any size',
   (text) => {

@@ -69,6 +69,7 @@ function stateVerdict(analysis: LogBoardAnalysis, count: number): string {
     return analysis.largerCluster
       ? t('A larger cluster can reach this state.')
       : t('The search was inconclusive.')
+  if (analysis.why.kind === 'LaterTerm') return t('The board takes only a leader of the latest term.')
   if (holdsForAnyClusterSize(analysis.why))
     return t(/* id: logsUnreachable */ 'No correct cluster can reach this state.')
   return analysis.largerCluster

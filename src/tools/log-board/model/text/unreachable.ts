@@ -103,6 +103,7 @@ export function explainUnreachableLogs(
           '{server} cannot be the current leader in term {term}, because {other} has reached term {laterTerm}.',
           { ...values, laterTerm: reason.later },
         ),
+        t('It may still act as leader until it sees that term. To check these logs, remove its mark.'),
       )
     case 'LeaderLacksEntry':
       return explain(
