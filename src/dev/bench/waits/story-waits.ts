@@ -4,7 +4,7 @@ import type { PrepareWait } from './time-on-page.ts'
 import type { User } from './user.ts'
 import type { Wait } from './wait.ts'
 
-const SLIDE = '#/present/raft-in-45-minutes/raft-in-45-minutes_two-leaders'
+const SLIDE = '#/present/raft-in-45-minutes/two-leaders'
 
 /** What a user waits for who directs a run, summarizes it or answers an audience. Each is its feature's first use. */
 export const STORY_WAITS: readonly Wait<PrepareWait>[] = [
@@ -13,10 +13,15 @@ export const STORY_WAITS: readonly Wait<PrepareWait>[] = [
     await user.findCommand('Summary')
     return () => user.press('Enter')
   }),
-  inRun('Edit the logs', async (user) => {
-    await user.findCommand('Edit the logs')
-    return () => user.press('Enter').then(() => user.read(/Who can win/))
-  }),
+  {
+    name: 'Edit the logs after {size} interventions',
+    size: 4,
+    async perform(user: User, count: number) {
+      await user.open(await linkToFaults(user.checkout, count))
+      await user.findCommand('Edit the logs')
+      return () => user.press('Enter').then(() => user.read(/Who can win/))
+    },
+  },
   {
     name: 'open an embed on a summary of {size} interventions',
     size: 40,
