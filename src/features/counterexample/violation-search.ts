@@ -329,7 +329,10 @@ export function resetViolationSearch(run: Run): void {
   getViolationSearchStore(run).setState(IDLE, true)
 }
 
-/** Opens a counterexample paused at time 0, with an introductory step added to its steps. In a lecture, it is saved and shown as a detour. */
+/**
+ * Opens a counterexample paused at time 0, with an introductory step added to its steps. In a lecture, it is saved and
+ * shown as a detour.
+ */
 async function openCounterexample(
   run: Run,
   { scenario }: CounterexampleScenario,

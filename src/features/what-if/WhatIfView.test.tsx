@@ -177,9 +177,9 @@ test('the user’s changes are saved as a scenario of their own', async () => {
   await renderComparison(80)
   await press('3', 'x')
   await act(finishPendingWork)
-  const saved = await scenarioRepository.latest()
+  const saved = (await scenarioRepository.latest()) ?? expect.unreachable()
   expect(saved).toMatchObject({ name: 'What if: Fresh cluster', left: true })
-  expect(parseEditJournal(saved?.journal ?? '', saved?.view)).toMatchObject({
+  expect(parseEditJournal(saved.journal, saved.view)).toMatchObject({
     edits: { scenario: { script: [...VARIANT.script, { act: { kind: 'Crash', server: 3 } }] } },
   })
 })
