@@ -49,10 +49,13 @@ export function listEntryPoints(
   const [first, ...others] = listFatePoints()
     .filter((item) => !!item)
     .filter(({ reason }) => !replacement || reason !== 'leader.success')
-  // Say right after the fate what kind of entry this is, such as a no-op, because the answer may be cut short.
+  // Say right after the fate what kind of entry this is, such as a no-op, because the answer may be cut short. After the
+  // fate of a retry, "it" would mean the other entry.
+  const isRetried = describeFate(view, entry)?.id === 'fateIsRetried'
+  const kind = isRetried ? null : describeKind(view, server, entry)
   return [
     replacement,
-    first && { ...first, claims: first.claims.toSpliced(1, 0, describeKind(view, server, entry)) },
+    first && { ...first, claims: first.claims.toSpliced(1, 0, kind) },
     ...others,
     isFromEarlierTerm && point('leader.append', say('entryKeepsTerm', values)),
   ]

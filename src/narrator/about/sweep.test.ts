@@ -33,6 +33,11 @@ describe('every subject has a true answer at every rest', () => {
     expect(findProblems(buildDemonstrationScenario(bug), { maxRests: 15 })).toEqual([])
   })
 
+  test.for([70, 292])('in which a doomed entry of a special kind was sent again, from seed %i', (seed) => {
+    for (const setup of [createRandomRun(seed), createEventfulRun(seed)])
+      expect(findProblems(setup, { maxRests: 30 })).toEqual([])
+  })
+
   test.for(range((FUZZ_SEED - 1) * RUN_COUNT, FUZZ_SEED * RUN_COUNT))('of the random runs %i', (seed) => {
     for (const setup of [createRandomRun(seed), createEventfulRun(seed)])
       expect.soft(findProblems(setup, { maxRests: 30 })).toEqual([])
