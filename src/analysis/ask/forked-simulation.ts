@@ -1,6 +1,11 @@
 import { MANUAL_CLIENT_ID, type Micros, micros, millis, type ServerId } from '#core/base/ids.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
-import { type Host, isHostRunning, simulationTimeToHostClock } from '#core/simulation/cluster/host.ts'
+import {
+  type Host,
+  hostClockToSimulationTime,
+  isHostRunning,
+  simulationTimeToHostClock,
+} from '#core/simulation/cluster/host.ts'
 import { isHeld } from '#core/simulation/cluster/message-progress.ts'
 import type { InFlightMessage } from '#core/simulation/cluster/network.ts'
 import type { WorldState } from '#core/simulation/cluster/world-state.ts'
@@ -140,7 +145,8 @@ export class ForkedSimulation {
     if (at > deadline) return false
     const rival = world.hosts.find((host) => host.id !== candidate && isElectionDue(host, at))
     if (rival === undefined) return world.advance()
-    const remaining = micros(Math.min(maxElectionTimeoutOrRoundTripMicros(world), MAX_EDITED_TIMEOUT))
+    const wanted = Math.max(maxElectionTimeoutOrRoundTripMicros(world), findEndOfLease(world, rival) - at)
+    const remaining = micros(Math.min(wanted, MAX_EDITED_TIMEOUT))
     this.interveneAt(at, { kind: 'SetTimer', server: rival.id, remaining })
     return true
   }
@@ -150,6 +156,15 @@ export class ForkedSimulation {
     return { script: this.script.slice(this.pastScriptLength), until: this.now }
   }
 }
+
+/**
+ * Returns the time (µs) until which a leader's lease relies on a follower not to time out (Thesis §6.4.1), or 0 without
+ * lease reads. A timer that is set to end sooner counts as an unsafe edit, and a slow clock can put that time far ahead.
+ */
+const findEndOfLease = ({ settings }: WorldState, { clock, server }: Host): number =>
+  settings.reads === 'lease'
+    ? hostClockToSimulationTime(clock, micros(server.heardAt + settings.electionTimeoutMin))
+    : 0
 
 const isElectionDue = (host: Host, at: Micros): boolean =>
   isHostRunning(host) && host.server.electionDue <= simulationTimeToHostClock(host.clock, at)

@@ -28,6 +28,13 @@ const listFailures = async (seed: number): Promise<string[]> =>
     ),
   )
 
+test.for([
+  ['a timer is turned back on a slow clock, with lease reads', 2458],
+  ['the leader compacts an uncommitted write', 2678],
+] as const)('each action has its outcome if %s', { tags: 'slow' }, async ([, seed]) =>
+  expect(await listFailures(seed)).toEqual([]),
+)
+
 test.for(Array.from({ length: RUNS }, (_, i) => (FUZZ_SEED - 1) * RUNS + i + 1))(
   'each action has its outcome, or gives a true reason, in the random run with seed %i',
   { tags: 'sized' },
