@@ -237,7 +237,13 @@ function checkCrash(replay: Replay, action: Action, outcome: PlanOutcome & { kin
     after.hosts
       .filter((host) => host.id !== server && listEntries(getLog(host)).some(isWrite))
       .map(({ id }) => id)
-  const entry = crashed && listEntries(crashed.log).find(isWrite)
+  // A leader that applies uncommitted entries may already have compacted this one.
+  const entry = listFacts(replay, 'CommandAppended').findLast(
+    (fact) =>
+      fact.client === MANUAL_CLIENT_ID &&
+      fact.term === crashed?.currentTerm &&
+      isDeepStrictEqual(fact.command, command),
+  )
   const isOnItsWay = ({ message }: Host['inbox'][number]) =>
     message.kind === 'AppendEntries' && !recipients.includes(message.to) && message.entries.some(isWrite)
   return {
