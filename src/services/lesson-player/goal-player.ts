@@ -14,7 +14,7 @@ import {
 } from '#analysis/goals/attempt.ts'
 import { isMoveAllowed } from '#analysis/goals/controls.ts'
 import { micros } from '#core/base/ids.ts'
-import type { GoalMove, GoalQuestion } from '#core/scenario/goal.ts'
+import type { GoalQuestion } from '#core/scenario/goal.ts'
 import { listScriptUpTo } from '#core/scenario/goal-moves.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
@@ -88,12 +88,12 @@ class GoalPlayer {
     pausePlayback(this.run)
   }
 
-  /** Discards the user's moves and returns to the step. Hints stay revealed. */
-  reset(): void {
+  /** Discards the moves on screen, and returns to the step or to the attempt with `script`. Hints stay revealed. */
+  reset(script: readonly ScriptItem[] = []): void {
     const current = this.getGoalStep()
     if (current === null) return
     getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
-    this.openWithMoves(current, 'ready', [])
+    this.openAttempt(current, script)
   }
 
   showHint(): void {
@@ -185,11 +185,19 @@ class GoalPlayer {
       return void this.openCopyAt(solved, findSolutionEnd(scene, step, question), 'shown')
     }
     const isFirstAttempt = this.scenario === null
-    const script = isFirstAttempt ? this.loadScript(scene) : []
+    this.openAttempt(current, isFirstAttempt ? this.loadScript(scene) : [])
+  }
+
+  /** Gives the user their turn: after the last move of an earlier attempt's `script`, or at the step if it is empty. */
+  private openAttempt(current: GoalStep, script: readonly ScriptItem[]): void {
+    const { scene, step } = current
     const lastMove = script.at(-1)
-    if (lastMove === undefined) return void this.openWithMoves(current, 'ready', [])
+    if (lastMove === undefined) {
+      this.saveScript(null)
+      return void this.openCopyAt(withGoalMoves(scene, step, []), step, 'ready')
+    }
     this.openCopyAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
-    // Only the moves are saved, so play the last one's effects again.
+    // Only the moves are kept, so play the last one's effects again.
     this.onMove(current)
   }
 
@@ -235,25 +243,18 @@ class GoalPlayer {
 
   private async showSolution(current: GoalStep): Promise<void> {
     const { scene, step, question } = current
+    const { script } = this.run.state.getState().scenario
+    const own = script.length > listScriptUpTo(scene.script, step).length ? { ownScript: script } : {}
     // If there is no solution to play, leave the user's own attempt on screen.
     if (question.solution.length === 0) {
       pausePlayback(this.run)
-      return this.setAttempt({ phase: 'shown' })
+      return this.setAttempt({ phase: 'shown', ...own })
     }
-    const scenario = this.openWithMoves(current, 'showing', question.solution)
+    const scenario = this.openCopyAt(withGoalMoves(scene, step, question.solution), step, 'showing')
+    this.setAttempt(own)
     const end = findSolutionEnd(scene, step, question)
     await this.run.player.playTo(toRunPosition(end), { maxMs: MAX_SOLUTION_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
-  }
-
-  /** Opens the scene at the step, with `moves` in place of its later interventions. Forgets any saved attempt. */
-  private openWithMoves(
-    { scene, step }: GoalStep,
-    phase: GoalAttempt['phase'],
-    moves: readonly GoalMove[],
-  ): Scenario {
-    this.saveScript(null)
-    return this.openCopyAt(withGoalMoves(scene, step, moves), step, phase)
   }
 
   /** Opens a copy of `scene`, paused at a position, and starts a new attempt in `phase`. Returns the copy. */

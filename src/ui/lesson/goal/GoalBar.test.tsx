@@ -258,6 +258,29 @@ test('a named attempt continues after a reload, until it is reset or reaches the
   expect(readAttempt()).toEqual(['ready', 0])
 })
 
+test('the user’s moves outlast the solution, and a reload after it', { tags: 'slow' }, async () => {
+  const open = () => renderGoal(TWO_LEADERS, { voteTwice: true }, { attemptName: 'ivy' })
+  const readAttempt = () => [getLessonState().attempt?.phase, run.state.getState().scenario.script]
+  const { actOnServer, click, perform } = await open()
+  await perform(() => revealAnswerOrAdvance(run))
+  expect(screen.queryByRole('button', { name: 'Back to your moves' })).toBeNull()
+  await click('Try it yourself')
+  await actOnServer(1)
+  const own = readAttempt()
+  expect(own).toEqual(['trying', [expect.objectContaining({ act: expireElectionTimer(1) })]])
+
+  await perform(() => revealAnswerOrAdvance(run))
+  expect(listLeaders()).toEqual([1, 2])
+  await click('Back to your moves')
+  expect(readAttempt()).toEqual(own)
+
+  await perform(() => revealAnswerOrAdvance(run))
+  cleanup()
+  run.close()
+  await open()
+  expect(readAttempt()).toEqual(own)
+})
+
 test('a reload plays the last move’s effects again', { tags: 'slow' }, async () => {
   const write = clientRequest(3, buildPutCommand('x', '1'))
   const goal = buildGoal({ goal: { down: [3] }, buttons: [write], solution: buildMoves(crashServer(3)) })

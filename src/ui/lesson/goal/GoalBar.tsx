@@ -50,6 +50,7 @@ export function GoalBar() {
   const playing = useRunState((state) => state.playing)
   const question = useCurrentStep()?.question
   const phase = useLessonState(({ attempt }) => attempt?.phase)
+  const ownScript = useLessonState(({ attempt }) => attempt?.ownScript)
   const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const canMakeMoves = useLessonState(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
@@ -81,6 +82,11 @@ export function GoalBar() {
         !(phase === 'reached' && hasOnlyOneMove(question)) && (
           <div className="action-row goal-actions">
             <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
+            {ownScript && (
+              <Button variant="quiet" onClick={() => getGoalPlayer(run).reset(ownScript)}>
+                {t('Back to your moves')}
+              </Button>
+            )}
           </div>
         )
       )}
