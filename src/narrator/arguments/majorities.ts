@@ -11,7 +11,7 @@ import { type FactRecord, findRecord } from '#core/simulation/history/records.ts
 import type { FactOfKind } from '#core/simulation/model/facts.ts'
 import { hasStuckWrite } from '#engine/client/run/cluster-problems.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
-import { getServer, hasEntryFromLaterTerm } from '../subject/conditions.ts'
+import { getServer, hasEntryFromLaterTerm, isInJointConsensus } from '../subject/conditions.ts'
 import {
   type Arguer,
   type Argument,
@@ -305,13 +305,16 @@ type Voters = readonly ServerId[]
 
 /** Returns a server's voters, if there are several, and no election or commit can be decided by any others. */
 export function findVoters(id: ServerId, frame: Frame): Voters | null {
-  const { index, voters, next } = getServer(frame, id).members
+  const configuration = getServer(frame, id).members
+  const { index, voters } = configuration
   const views = frame.servers.map(({ members }) => members)
   const isCommitted = views.some(
     (view) => view.committed && view.index === index && dequal(view.voters, voters),
   )
   const isLatest = views.every((view) => view.index <= index)
-  return next === null && isCommitted && isLatest && voters.length > 1 ? sort(voters) : null
+  return !isInJointConsensus(configuration) && isCommitted && isLatest && voters.length > 1
+    ? sort(voters)
+    : null
 }
 
 const isMajority = (servers: Voters, voters: Voters): boolean =>

@@ -22,7 +22,13 @@ import type { FactRecord } from '#core/simulation/history/records.ts'
 import type { Fact, FactOfKind } from '#core/simulation/model/facts.ts'
 import type { Frame, ServerViewModel } from '#engine/protocol/protocol.ts'
 import { getLastIndexOnDisk } from '#engine/protocol/storage.ts'
-import { canBeElectedBy, hasEntryFromLaterTerm, isDurable, isInJointConsensus } from './conditions.ts'
+import {
+  canBeElectedBy,
+  getServer,
+  hasEntryFromLaterTerm,
+  isDurable,
+  isInJointConsensus,
+} from './conditions.ts'
 import { findServer, isSummaryStillTrue } from './still-true.ts'
 import { isCommandUnseen } from './unseen-commands.ts'
 
@@ -105,7 +111,7 @@ const warnOfHeartbeats = (ids: readonly ServerId[], frame: Frame): Claim | null 
 /** Names a crashed server's last command if no other server has that entry, and none is about to get it. */
 function describeEntryLeftBehind(id: ServerId, frame: Frame): Claim | null {
   const { servers, inFlightMessages } = frame
-  const { entries, lastIndex, lastTerm } = servers[id - 1] as ServerViewModel
+  const { entries, lastIndex, lastTerm } = getServer(frame, id)
   const command = entries.find(
     (entry) => entry.index === lastIndex && !isCommandUnseen(entry, frame),
   )?.command
