@@ -67,6 +67,8 @@ class GoalPlayer {
   private isPausedByUser = false
   /** Whether playback is paused only while the user chooses an action. */
   private isPausedForChoice = false
+  /** The script of the user's latest attempt at each step, until they reset it or reach the goal. */
+  private readonly ownScripts = new WeakMap<ScenarioStep, readonly ScriptItem[]>()
 
   constructor(run: Run) {
     this.run = run
@@ -88,12 +90,18 @@ class GoalPlayer {
     pausePlayback(this.run)
   }
 
-  /** Discards the moves on screen, and returns to the step or to the attempt with `script`. Hints stay revealed. */
+  /** Returns to the step, or to the attempt with `script`. Discards an attempt in progress. Hints stay revealed. */
   reset(script: readonly ScriptItem[] = []): void {
     const current = this.getGoalStep()
     if (current === null) return
+    if (this.getAttempt()?.phase === 'trying') this.saveScript(current.step, null)
     getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
     this.openAttempt(current, script)
+  }
+
+  /** Returns the script of the user's latest attempt at a step, which the solution or a fresh start may have replaced. */
+  getOwnScript(step: ScenarioStep): readonly ScriptItem[] | undefined {
+    return this.ownScripts.get(step)
   }
 
   showHint(): void {
@@ -158,7 +166,7 @@ class GoalPlayer {
       goalAhead: null,
       resumeAt: findSolutionEnd(scene, step, question).at,
     })
-    this.saveScript(null)
+    this.saveScript(step, null)
     getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
 
@@ -192,10 +200,7 @@ class GoalPlayer {
   private openAttempt(current: GoalStep, script: readonly ScriptItem[]): void {
     const { scene, step } = current
     const lastMove = script.at(-1)
-    if (lastMove === undefined) {
-      this.saveScript(null)
-      return void this.openCopyAt(withGoalMoves(scene, step, []), step, 'ready')
-    }
+    if (lastMove === undefined) return void this.openCopyAt(withGoalMoves(scene, step, []), step, 'ready')
     this.openCopyAt({ ...scene, script }, afterEventsAt(lastMove.at), 'trying')
     // Only the moves are kept, so play the last one's effects again.
     this.onMove(current)
@@ -206,7 +211,8 @@ class GoalPlayer {
     this.scenario = scenario
     this.deadEndForecast = null
     this.goalForecast = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
-    this.saveScript(scenario.script)
+    const hasMoves = scenario.script.length > listScriptUpTo(scene.script, step).length
+    this.saveScript(step, hasMoves ? scenario.script : null)
     this.playToGoalOrPause('move')
   }
 
@@ -243,15 +249,12 @@ class GoalPlayer {
 
   private async showSolution(current: GoalStep): Promise<void> {
     const { scene, step, question } = current
-    const { script } = this.run.state.getState().scenario
-    const own = script.length > listScriptUpTo(scene.script, step).length ? { ownScript: script } : {}
     // If there is no solution to play, leave the user's own attempt on screen.
     if (question.solution.length === 0) {
       pausePlayback(this.run)
-      return this.setAttempt({ phase: 'shown', ...own })
+      return this.setAttempt({ phase: 'shown' })
     }
     const scenario = this.openCopyAt(withGoalMoves(scene, step, question.solution), step, 'showing')
-    this.setAttempt(own)
     const end = findSolutionEnd(scene, step, question)
     await this.run.player.playTo(toRunPosition(end), { maxMs: MAX_SOLUTION_PLAY_MS })
     if (this.scenario === scenario) this.setAttempt({ phase: 'shown' })
@@ -289,8 +292,10 @@ class GoalPlayer {
     return checked.ok ? checked.scenario.script : []
   }
 
-  /** Keeps the attempt for a reload, if the lesson wants that, or forgets it if `script` is `null`. */
-  private saveScript(script: readonly ScriptItem[] | null): void {
+  /** Keeps the attempt, also for a reload if the lesson wants that, or forgets it if `script` is `null`. */
+  private saveScript(step: ScenarioStep, script: readonly ScriptItem[] | null): void {
+    if (script === null) this.ownScripts.delete(step)
+    else this.ownScripts.set(step, script)
     const { attemptName } = getLessonStore(this.run).getState().lesson
     if (attemptName === undefined) return
     if (script === null) savedAttempts.remove(attemptName)

@@ -99,8 +99,6 @@ export interface GoalAttempt {
    * continues from there.
    */
   readonly resumeAt: Micros | null
-  /** If the user asked for the solution after making moves, the script of their own attempt. */
-  readonly ownScript?: Scenario['script']
 }
 
 type StepAnswer = Pick<LessonState, 'chosenAnswers' | 'isAnswerRevealed' | 'isRetry' | 'electionForecasts'>

@@ -27,6 +27,7 @@ import {
   getLessonStore,
   goToAdjacentStep,
   isAtStep,
+  returnToStep,
   startLesson,
 } from '#services/lesson-player/lesson-state.ts'
 import { revealAnswerOrAdvance } from '#services/lesson-player/questions.ts'
@@ -258,7 +259,7 @@ test('a named attempt continues after a reload, until it is reset or reaches the
   expect(readAttempt()).toEqual(['ready', 0])
 })
 
-test('the user’s moves outlast the solution, and a reload after it', { tags: 'slow' }, async () => {
+test('the user’s moves outlast everything but Reset', { tags: 'slow' }, async () => {
   const open = () => renderGoal(TWO_LEADERS, { voteTwice: true }, { attemptName: 'ivy' })
   const readAttempt = () => [getLessonState().attempt?.phase, run.state.getState().scenario.script]
   const { actOnServer, click, perform } = await open()
@@ -275,10 +276,24 @@ test('the user’s moves outlast the solution, and a reload after it', { tags: '
   expect(readAttempt()).toEqual(own)
 
   await perform(() => revealAnswerOrAdvance(run))
+  await click('Try it yourself')
+  await click('Back to your moves')
+  expect(readAttempt()).toEqual(own)
+
+  // A presenter's Escape does this.
+  await perform(() => void returnToStep(run))
+  expect(readAttempt()).toEqual(['ready', []])
+  await click('Back to your moves')
+  expect(readAttempt()).toEqual(own)
+
+  await perform(() => void returnToStep(run))
+  await perform(() => revealAnswerOrAdvance(run))
   cleanup()
   run.close()
-  await open()
+  const reloaded = await open()
   expect(readAttempt()).toEqual(own)
+  await reloaded.click('Reset')
+  expect(screen.queryByRole('button', { name: 'Back to your moves' })).toBeNull()
 })
 
 test('a reload plays the last move’s effects again', { tags: 'slow' }, async () => {

@@ -50,7 +50,6 @@ export function GoalBar() {
   const playing = useRunState((state) => state.playing)
   const question = useCurrentStep()?.question
   const phase = useLessonState(({ attempt }) => attempt?.phase)
-  const ownScript = useLessonState(({ attempt }) => attempt?.ownScript)
   const isPlayingToStep = useLessonState((state) => state.isPlayingToStep)
   const canMakeMoves = useLessonState(getOpenGoal) !== null
   const frame = useThrottledRunState((state) => state.frame)
@@ -82,11 +81,7 @@ export function GoalBar() {
         !(phase === 'reached' && hasOnlyOneMove(question)) && (
           <div className="action-row goal-actions">
             <ResetButton label={phase === 'reached' ? t('Try another way') : t('Try it yourself')} />
-            {ownScript && (
-              <Button variant="quiet" onClick={() => getGoalPlayer(run).reset(ownScript)}>
-                {t('Back to your moves')}
-              </Button>
-            )}
+            <OwnMovesButton />
           </div>
         )
       )}
@@ -278,6 +273,7 @@ function ClockButtons({ question, frame }: ControlsProps) {
         </Button>
       )}
       {canUndo && <ResetButton label={t('Reset')} isPrimary={needsReset && !playing} />}
+      <OwnMovesButton />
     </span>
   )
 }
@@ -318,6 +314,20 @@ function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: 
     <Button variant={isPrimary ? 'primary' : 'quiet'} onClick={() => player.reset()}>
       <RotateCcw aria-hidden="true" />
       <span>{label}</span>
+    </Button>
+  )
+}
+
+/** Leads back to the user's attempt, once anything but Reset has replaced it. */
+function OwnMovesButton() {
+  const player = getGoalPlayer(useRun())
+  const step = useCurrentStep()
+  const phase = useLessonState(({ attempt }) => attempt?.phase)
+  const script = step && phase !== 'trying' && phase !== 'reached' && player.getOwnScript(step)
+  if (!script) return null
+  return (
+    <Button variant="quiet" onClick={() => player.reset(script)}>
+      {t('Back to your moves')}
     </Button>
   )
 }
