@@ -15,6 +15,7 @@ import { MIN_CAPTION_MS } from '#engine/client/schedule/reading-time.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
 import { addIntervention, undoEdit } from '../actions/edit.ts'
 import {
+  cancelSeekAndPause,
   pausePlayback,
   resumePlayback,
   seekToStart,
@@ -59,6 +60,13 @@ afterEach(() => run.close())
 async function drawFrame(): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve))
   await port.respondToAll()
+  runStubbedAnimationFrames(1)
+}
+
+/** An animation frame follows each reply, as it can in a browser. */
+async function drawFrameAfterOneReply(): Promise<void> {
+  await new Promise((resolve) => setImmediate(resolve))
+  if (port.requests.length > 0) await port.respond()
   runStubbedAnimationFrames(1)
 }
 
@@ -212,12 +220,7 @@ test.for(['main/append', 'append'])('a walkthrough to the stage %s plays at Auto
 test('steps that are still queued at the moment are dropped', async () => {
   await open(400)
   for (let i = 0; i < 30; i++) advanceWalkthrough(run)
-  // An animation frame follows each reply, as it can in a browser.
-  for (let i = 0; i < 300; i++) {
-    await new Promise((resolve) => setImmediate(resolve))
-    if (port.requests.length > 0) await port.respond()
-    runStubbedAnimationFrames(1)
-  }
+  for (let i = 0; i < 300; i++) await drawFrameAfterOneReply()
   await playOut()
   expectPausedAt(400)
 })
@@ -363,4 +366,41 @@ describe('a link to the stage before a vote', () => {
     await advance()
     expect(getViewStateToSave(run)).toEqual(view)
   })
+})
+
+test.for([
+  ['Play', () => resumePlayback(run)],
+  ['Play from the start', () => playWalkthrough(run)],
+] as const)('%s moves at once after the seek to a moment that is days away was stopped', async ([, play]) => {
+  void openScenarioLink(run, await linkTo(1e9))
+  while (run.state.getState().seekProgress === null) await drawFrameAfterOneReply()
+  cancelSeekAndPause(run)
+  await expect.poll(() => advance().then(isFollowing)).toBe(true)
+  play()
+  const times = new Set<number>()
+  for (let i = 0; i < 100 && times.size < 5; i++) {
+    await drawFrameAfterOneReply()
+    times.add(run.player.now)
+  }
+  expect([times.size, isFollowing()]).toEqual([5, true])
+})
+
+test('after a reload at the start, a walkthrough of minutes leaves a late caption its time', {
+  tags: 'slow',
+}, async () => {
+  const late = { ...CRASH, script: CRASH.script.map((item) => ({ ...item, at: millis(200_000) })) }
+  void openScenario(run, late, (await linkTo(200_100, late)).fragment)
+  seekToStart(run)
+  await restoreLinkIntroduction(run)
+  await expect.poll(() => advance().then(isFollowing)).toBe(true)
+  let [totalMs, afterCrashMs] = [0, 0]
+  run.player.onTick((now, _frame, elapsedMs) => {
+    totalMs += elapsedMs
+    if (now >= millis(200_000)) afterCrashMs += elapsedMs
+  })
+  resumePlayback(run)
+  await playOut()
+  expectPausedAt(200_100)
+  expect(afterCrashMs).toBeGreaterThan(MIN_CAPTION_MS)
+  expect(totalMs).toBeLessThan(60_000)
 })

@@ -3,6 +3,7 @@
 // once. Otherwise, it is shown when its frame has arrived.
 
 import { type Cursor, compareCursors, cursorAt } from '#analysis/story/cursor.ts'
+import { micros, millis } from '#core/base/ids.ts'
 import type { Frame } from '../../protocol/protocol.ts'
 import { isFrameAt } from '../schedule/frame-position.ts'
 import type { ViewingTime } from '../schedule/schedule.ts'
@@ -29,6 +30,8 @@ interface Advance {
 
 /** The most real time that edits may hold up a constant speed, however fast the user clicks. */
 const MAX_LAG_MS = 100
+/** The most that one lookup simulates on the way to a limit, which may be days away. Playback waits for it. */
+const LOOKUP_MICROS = millis(60_000)
 
 /** Moves playback on by `elapsedMs` of real time. */
 export function advance(state: PlayerState, elapsedMs: number, context: PlaybackContext): Advance {
@@ -55,7 +58,7 @@ function advanceBy(state: PlayerState, elapsedMs: number, context: PlaybackConte
   if (shown === null) return { state }
   if (intent.kind === 'finishing') return { state: finishEvent(state, shown, elapsedMs, context) }
   if (!canAdvance(state, context)) return { state }
-  const unsimulated = findUnsimulatedTarget(state)
+  const unsimulated = findUnsimulatedTarget(state, shown, context)
   if (unsimulated !== null) return { state: { ...state, request: createRequest('lookup', unsimulated) } }
   if (hasEnded(shown, context)) return { state: stopAtEnd(state) }
 
@@ -87,9 +90,16 @@ function canAdvance(state: PlayerState, context: PlaybackContext): boolean {
 }
 
 /** Returns the place up to which the run must be simulated before playback can choose its speed, if any. */
-function findUnsimulatedTarget({ intent, limit }: PlayerState): Target | null {
+function findUnsimulatedTarget(
+  { intent, limit }: PlayerState,
+  { now }: PlaybackMoment,
+  { records }: PlaybackContext,
+): Target | null {
   if (intent.kind === 'heading' && intent.plan === null) return intent.route.to
-  return intent.kind === 'playing' && limit?.hurries && !limit.isSimulated ? limit.bookmark : null
+  if (intent.kind !== 'playing' || !limit?.hurries) return null
+  if (limit.lookedUpTo >= Math.min(limit.bookmark.at, now + LOOKUP_MICROS / 2)) return null
+  const reachedAt = Math.ceil(Math.max(now, records.simulatedTo))
+  return { kind: 'time', at: micros(Math.min(limit.bookmark.at, reachedAt + LOOKUP_MICROS)) }
 }
 
 /** Whether the run has ended, and its last transition has been shown. */

@@ -110,7 +110,7 @@ export const arriveAt = (state: PlayerState, target: Target): PlayerState => ({
 /** Sets the limit, or lifts it with `null`. See `Limit`. */
 export const setLimit = (state: PlayerState, bookmark: Bookmark | null, hurries = false): PlayerState => ({
   ...state,
-  limit: bookmark && { bookmark, hurries, isSimulated: false },
+  limit: bookmark && { bookmark, hurries, lookedUpTo: -Infinity },
 })
 
 /** Makes a player keep up with a compared run from now on. */

@@ -105,8 +105,8 @@ interface Limit {
   readonly bookmark: Bookmark
   /** Whether playing fast-forwards through quiet stretches on the way, and passes breakpoints and violations. */
   readonly hurries: boolean
-  /** Whether the run has been simulated that far. A lookup sets it, since fast-forwarding needs the beats ahead. */
-  readonly isSimulated: boolean
+  /** The time (µs) up to which lookups have simulated the run. Fast-forwarding ends there, since it needs the beats ahead. */
+  readonly lookedUpTo: number
 }
 
 /**

@@ -119,11 +119,11 @@ function wouldFlicker({ shown }: PlayerState, frame: Frame, { records, epoch }: 
   return hasOwnRecords && records.lacksFactsUpTo(frame.eventCount)
 }
 
-/** Goes on once the run has been simulated up to the end of a route, or else up to the limit. */
+/** Goes on once the run has been simulated up to the end of a route, or else toward the limit. */
 function receiveLookup(state: PlayerState, frame: Frame, context: PlaybackContext): PlayerState {
   const { intent, limit, shown } = state
   if (intent.kind === 'heading' && shown !== null) return planRoute(state, intent, shown, frame, context)
-  return { ...state, limit: limit && { ...limit, isSimulated: true } }
+  return { ...state, limit: limit && { ...limit, lookedUpTo: frame.end === null ? frame.time : Infinity } }
 }
 
 /** Chooses the speed at which a route takes at most its `maxMs`. If that would be too fast, playback skips the beginning. */

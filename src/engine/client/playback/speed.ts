@@ -39,7 +39,7 @@ export function measureAdvance(
     return getStepping(state, context) === null ? usualMs * speed : measureStep(speed)
   }
   if (!limit?.hurries) return Math.max(usualMs, measureSkip(state, from, usualMs))
-  const endMs = from.schedule.viewingTimeOf(cursorAt(limit.bookmark.at))
+  const endMs = from.schedule.viewingTimeOf(cursorAt(Math.min(limit.bookmark.at, limit.lookedUpTo)))
   return measureHurriedAdvance(from.schedule, { fromMs: from.viewingMs, endMs }, usualMs)
 }
 
