@@ -67,8 +67,8 @@ export interface Lesson {
    */
   readonly isDeck?: boolean
   /**
-   * The name under which the learner's unfinished attempt at a goal is stored while the tab is open. Only a lesson with
-   * a single goal can have this name.
+   * The name under which the learner's unfinished attempt is stored, which then continues by itself after a reload. Only
+   * a lesson with a single goal can have this name.
    */
   readonly attemptName?: string
   /** Set if the lesson is homework: the IDs of the items that its teacher chose to grade. See `listLessonPoints`. */

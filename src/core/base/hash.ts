@@ -49,6 +49,13 @@ export class Hasher {
   }
 }
 
+/** Returns the part of a storage key that tells a value from others. */
+export const hashForKey = (value: unknown): string =>
+  new Hasher()
+    .string(typeof value === 'string' ? value : JSON.stringify(value))
+    .value()
+    .toString(36)
+
 function addWord(state: number, word: number): number {
   const product = Math.imul(state ^ word, FNV_PRIME)
   return product ^ (product >>> 13)

@@ -2,7 +2,7 @@
 
 import { type Micros, micros, millis } from '../base/ids.ts'
 import { beforeEventsAt, type StoredPosition } from '../simulation/history/position.ts'
-import type { Intervention, ScriptItem } from '../simulation/model/script.ts'
+import type { Intervention, ScriptItem, SimulationConfig } from '../simulation/model/script.ts'
 import type { GoalMove, GoalQuestion } from './goal.ts'
 
 /** The moves that the user makes with one click. */
@@ -47,6 +47,13 @@ export function scheduleGoalMoves(stepAt: Micros, moves: readonly GoalMove[]): S
 /** Returns the part of a script that has run at a step's position. An attempt at the step's goal starts from there. */
 export const listScriptUpTo = (script: readonly ScriptItem[], position: StoredPosition): ScriptItem[] =>
   script.filter((item) => hasRunAt(item, position))
+
+/** Returns the user's moves in an attempt at a step's goal. They follow what the step's own `scene` has run by then. */
+export const listOwnMoves = (
+  attempt: SimulationConfig,
+  scene: SimulationConfig,
+  step: StoredPosition,
+): ScriptItem[] => attempt.script.slice(listScriptUpTo(scene.script, step).length)
 
 /** Whether a script item comes before a position. */
 function hasRunAt(item: ScriptItem, { at, skip }: StoredPosition): boolean {

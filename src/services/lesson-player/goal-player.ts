@@ -13,9 +13,10 @@ import {
   withGoalMoves,
 } from '#analysis/goals/attempt.ts'
 import { isMoveAllowed } from '#analysis/goals/controls.ts'
+import { hashForKey } from '#core/base/hash.ts'
 import { micros } from '#core/base/ids.ts'
 import type { GoalQuestion } from '#core/scenario/goal.ts'
-import { listScriptUpTo } from '#core/scenario/goal-moves.ts'
+import { listOwnMoves } from '#core/scenario/goal-moves.ts'
 import type { Scenario } from '#core/scenario/scenario.ts'
 import type { ScenarioStep } from '#core/scenario/step.ts'
 import { validateScenario } from '#core/scenario/validate.ts'
@@ -67,8 +68,6 @@ class GoalPlayer {
   private isPausedByUser = false
   /** Whether playback is paused only while the user chooses an action. */
   private isPausedForChoice = false
-  /** The script of the user's latest attempt at each step, until they reset it or reach the goal. */
-  private readonly ownScripts = new WeakMap<ScenarioStep, readonly ScriptItem[]>()
 
   constructor(run: Run) {
     this.run = run
@@ -90,18 +89,25 @@ class GoalPlayer {
     pausePlayback(this.run)
   }
 
-  /** Returns to the step, or to the attempt with `script`. Discards an attempt in progress. Hints stay revealed. */
+  /** Returns to the step, or to the attempt with `script`. Discards the user's moves if they are on screen. Hints stay revealed. */
   reset(script: readonly ScriptItem[] = []): void {
     const current = this.getGoalStep()
     if (current === null) return
-    if (this.getAttempt()?.phase === 'trying') this.saveScript(current.step, null)
+    if (this.getAttempt()?.phase === 'trying' && this.hasMoves(current)) this.saveScript(current, null)
     getLessonStore(this.run).setState({ isAnswerRevealed: false, isFinished: false })
     this.openAttempt(current, script)
   }
 
-  /** Returns the script of the user's latest attempt at a step, which the solution or a fresh start may have replaced. */
-  getOwnScript(step: ScenarioStep): readonly ScriptItem[] | undefined {
-    return this.ownScripts.get(step)
+  /**
+   * Returns the script of the user's latest attempt at the current goal, which the solution, a fresh start or a reload
+   * may have replaced. It is empty if there is none or it is damaged.
+   */
+  getOwnScript(): readonly ScriptItem[] {
+    const current = this.getGoalStep()
+    if (current === null) return []
+    const script = savedAttempts.get(this.getAttemptId(current))
+    const checked = validateScenario({ ...current.scene, script, steps: [] })
+    return checked.ok ? checked.scenario.script : []
   }
 
   showHint(): void {
@@ -160,13 +166,14 @@ class GoalPlayer {
     else this.checkDeadEnd(current, eventCount)
   }
 
-  private onGoalReached({ scene, step, question }: GoalStep): void {
+  private onGoalReached(current: GoalStep): void {
+    const { scene, step, question } = current
     this.setAttempt({
       phase: 'reached',
       goalAhead: null,
       resumeAt: findSolutionEnd(scene, step, question).at,
     })
-    this.saveScript(step, null)
+    this.saveScript(current, null)
     getLessonStore(this.run).setState({ isAnswerRevealed: true })
   }
 
@@ -184,7 +191,7 @@ class GoalPlayer {
 
   /**
    * Begins an attempt. If the answer is already revealed, it shows the end of the solution instead. The
-   * run's first attempt continues one that was saved before a reload, if there is one.
+   * run's first attempt at a challenge continues one that was saved before a reload, if there is one.
    */
   private beginAttempt(current: GoalStep): void {
     const { scene, step, question } = current
@@ -192,8 +199,9 @@ class GoalPlayer {
       const solved = withGoalMoves(scene, step, question.solution)
       return void this.openCopyAt(solved, findSolutionEnd(scene, step, question), 'shown')
     }
-    const isFirstAttempt = this.scenario === null
-    this.openAttempt(current, isFirstAttempt ? this.loadScript(scene) : [])
+    const { attemptName } = getLessonStore(this.run).getState().lesson
+    const continues = this.scenario === null && attemptName !== undefined
+    this.openAttempt(current, continues ? this.getOwnScript() : [])
   }
 
   /** Gives the user their turn: after the last move of an earlier attempt's `script`, or at the step if it is empty. */
@@ -206,13 +214,13 @@ class GoalPlayer {
     this.onMove(current)
   }
 
-  private onMove({ scene, step, question }: GoalStep): void {
+  private onMove(current: GoalStep): void {
+    const { scene, step, question } = current
     const { scenario } = this.run.state.getState()
     this.scenario = scenario
     this.deadEndForecast = null
     this.goalForecast = findGoalOutcome(scenario, question.goal, findAttemptStart(scene, step))
-    const hasMoves = scenario.script.length > listScriptUpTo(scene.script, step).length
-    this.saveScript(step, hasMoves ? scenario.script : null)
+    this.saveScript(current, this.hasMoves(current) ? scenario.script : null)
     this.playToGoalOrPause('move')
   }
 
@@ -284,22 +292,22 @@ class GoalPlayer {
     return scenario
   }
 
-  /** Returns the script of the saved attempt, which is empty if there is none or it is damaged. */
-  private loadScript(scene: Scenario): readonly ScriptItem[] {
-    const { attemptName } = getLessonStore(this.run).getState().lesson
-    if (attemptName === undefined) return []
-    const checked = validateScenario({ ...scene, script: savedAttempts.get(attemptName), steps: [] })
-    return checked.ok ? checked.scenario.script : []
+  private hasMoves({ scene, step }: GoalStep): boolean {
+    return listOwnMoves(this.run.state.getState().scenario, scene, step).length > 0
   }
 
-  /** Keeps the attempt, also for a reload if the lesson wants that, or forgets it if `script` is `null`. */
-  private saveScript(step: ScenarioStep, script: readonly ScriptItem[] | null): void {
-    if (script === null) this.ownScripts.delete(step)
-    else this.ownScripts.set(step, script)
+  /** Keeps the attempt while the tab is open, or forgets it if `script` is `null`. */
+  private saveScript(current: GoalStep, script: readonly ScriptItem[] | null): void {
+    if (script === null) savedAttempts.remove(this.getAttemptId(current))
+    else savedAttempts.set(script, this.getAttemptId(current))
+  }
+
+  /** A goal without a name goes by its content, so that moves are not offered for a goal that its author has changed. */
+  private getAttemptId({ scene, step, question }: GoalStep): string {
     const { attemptName } = getLessonStore(this.run).getState().lesson
-    if (attemptName === undefined) return
-    if (script === null) savedAttempts.remove(attemptName)
-    else savedAttempts.set(script, attemptName)
+    const { seed, servers, settings, initial, script } = withGoalMoves(scene, step, [])
+    const content = [seed, servers, settings, initial, script, step.at, question.goal, question.allow]
+    return attemptName ?? hashForKey(content)
   }
 
   /** Returns the current step if it is a goal that can be attempted and playback has arrived there, or else `null`. */
@@ -324,8 +332,7 @@ class GoalPlayer {
 
 /** Whether the goal allows everything that `scenario` adds to the step's scene. */
 function hasOnlyAllowedMoves(scenario: Scenario, { scene, step, question }: GoalStep): boolean {
-  const moves = scenario.script.slice(listScriptUpTo(scene.script, step).length)
-  return moves.every(({ act }) => isMoveAllowed(question, act))
+  return listOwnMoves(scenario, scene, step).every(({ act }) => isMoveAllowed(question, act))
 }
 
 const isReachedWithin = (outcome: GoalOutcome, eventCount: number): boolean =>

@@ -2,13 +2,14 @@
 // when another was started, in this tab or another.
 
 import { dequal } from 'dequal'
+import { hashForKey } from '#core/base/hash.ts'
 import { isJsonObject } from '#core/base/json.ts'
 import { upgradeAssignmentDraft } from '#services/compatibility/assignment-draft.ts'
 import { unite } from '#services/storage/merges.ts'
 import { hashLessonQuestions, isAssignmentDefinition, resolveAssignment } from '../data/assignment.ts'
 import { type AssignmentDraft, countItems, EMPTY_DRAFT } from '../data/draft.ts'
 import { loadSavedLinks } from './remember-link.ts'
-import { hashForKey, openDraft, setAsideDrafts } from './stored-values.ts'
+import { openDraft, setAsideDrafts } from './stored-values.ts'
 
 /** The hash of the draft that this tab has saved last, and goes on editing. */
 let editedHash: string | null = null

@@ -2,8 +2,9 @@
 // has several if the teacher has changed what counts, and grading needs them all. The Teach page shows the list. This
 // file imports no lessons, so that page need not download them.
 
+import { hashForKey } from '#core/base/hash.ts'
 import { t } from '#core/i18n/translate.ts'
-import { assignmentLinks, hashForKey } from './stored-values.ts'
+import { assignmentLinks } from './stored-values.ts'
 
 /** One link of an assignment that the teacher has handed out. */
 export interface SavedAssignment {

@@ -1,16 +1,9 @@
 // This file imports no lessons statically, so that neither the Teach page nor a backup has to download them.
 
-import { Hasher } from '#core/base/hash.ts'
+import { hashForKey } from '#core/base/hash.ts'
 import { declareWork } from '#services/storage/eviction.ts'
 import { type Fields, toFields, toList } from '#services/storage/merges.ts'
 import { declareStored, type StoredValue } from '#services/storage/stored-value.ts'
-
-/** Returns the part of a key that tells a value from others. */
-export const hashForKey = (value: unknown): string =>
-  new Hasher()
-    .string(typeof value === 'string' ? value : JSON.stringify(value))
-    .value()
-    .toString(36)
 
 const draftBackup = {
   listLessons: async (draft: Fields): Promise<string[]> => toList(draft['ownLessons']).map(String),

@@ -22,6 +22,7 @@ import {
   stubAnimationFrames,
 } from '#engine/client/run/testing/animation-frames.ts'
 import { InProcessSimulationWorker } from '#engine/worker/testing/in-process-worker.ts'
+import { undoEdit } from '#services/actions/edit.ts'
 import { getGoalPlayer } from '#services/lesson-player/goal-player.ts'
 import {
   getLessonStore,
@@ -44,6 +45,7 @@ let run: Run
 afterEach(() => {
   cleanup()
   run.close()
+  sessionStorage.clear()
 })
 
 /** Plays a lesson with a goal at 300 ms, when S3 leads, and a second step at which its solution has reached it. */
@@ -294,6 +296,34 @@ test('the user’s moves outlast everything but Reset', { tags: 'slow' }, async 
   expect(readAttempt()).toEqual(own)
   await reloaded.click('Reset')
   expect(screen.queryByRole('button', { name: 'Back to your moves' })).toBeNull()
+})
+
+test('moves at a lesson’s goal outlast a reload, another step and a fresh start, but not a change of the goal', async () => {
+  const reload = (question = TWO_LEADERS) => {
+    cleanup()
+    run.close()
+    return renderGoal(question, { voteTwice: true })
+  }
+  const readScript = () => run.state.getState().scenario.script
+  const isOffered = () => screen.queryByRole('button', { name: 'Back to your moves' }) !== null
+  await (await renderGoal(TWO_LEADERS, { voteTwice: true })).actOnServer(1)
+  const own = readScript()
+  expect(own).toHaveLength(1)
+  await reload({ ...TWO_LEADERS, goal: { down: [3] } })
+  expect(isOffered()).toBe(false)
+
+  const { click, perform } = await reload()
+  expect(readScript()).toEqual([])
+  await perform(() => getGoalPlayer(run).play())
+  await click('Reset')
+  await perform(() => goToAdjacentStep(run, 1))
+  await perform(() => goToAdjacentStep(run, -1))
+  await click('Back to your moves')
+  expect(readScript()).toEqual(own)
+
+  await perform(() => undoEdit(run))
+  await click('Reset')
+  expect([readScript(), isOffered()]).toEqual([[], false])
 })
 
 test('a reload plays the last move’s effects again', { tags: 'slow' }, async () => {

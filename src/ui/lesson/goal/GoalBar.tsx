@@ -321,10 +321,9 @@ function ResetButton({ label, isPrimary = false }: { label: string; isPrimary?: 
 /** Leads back to the user's attempt, once anything but Reset has replaced it. */
 function OwnMovesButton() {
   const player = getGoalPlayer(useRun())
-  const step = useCurrentStep()
   const phase = useLessonState(({ attempt }) => attempt?.phase)
-  const script = step && phase !== 'trying' && phase !== 'reached' && player.getOwnScript(step)
-  if (!script) return null
+  const script = phase === 'trying' || phase === 'reached' ? [] : player.getOwnScript()
+  if (script.length === 0) return null
   return (
     <Button variant="quiet" onClick={() => player.reset(script)}>
       {t('Back to your moves')}

@@ -1,4 +1,4 @@
-import { groupMovesByClick, listScriptUpTo } from '#core/scenario/goal-moves.ts'
+import { groupMovesByClick, listOwnMoves } from '#core/scenario/goal-moves.ts'
 import type { Intervention } from '#core/simulation/model/script.ts'
 import type { LessonState } from '#services/lesson-player/lesson-state.ts'
 import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
@@ -7,9 +7,7 @@ import { getCurrentStep } from '#services/lesson-player/lesson-state.ts'
 export function listAttemptMoves({ lesson, index, opened }: LessonState): Intervention[] {
   const step = lesson.steps[index]
   if (opened === null || !step?.scene) return []
-  // The attempt's script is the author's script up to this step of the lesson, followed by the user's moves.
-  const authoredCount = listScriptUpTo(step.scene.script, step).length
-  return opened.scenario.script.slice(authoredCount).map(({ act }) => act)
+  return listOwnMoves(opened.scenario, step.scene, step).map(({ act }) => act)
 }
 
 /** Stands in for the length of the solution if the goal is impossible, or comes without one, as in homework. */
