@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SCENARIO_LIBRARY } from '#content/library/library.ts'
 import { GLOSSARY } from '#content/narration/glossary.ts'
 import { millis } from '#core/base/ids.ts'
-import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
+import { BUG_REQUIREMENTS } from '#core/scenario/bugs/requirements.ts'
 import { FRESH_SCENARIO } from '#core/scenario/scenario.ts'
 import { crashServer, scriptItemAtMs } from '#core/simulation/model/script-builders.ts'
 import { inOrder, sourcePattern, sourceText } from '#dev/testing/source-text.ts'
@@ -144,7 +144,7 @@ describe('settings', () => {
   })
 
   test('bugs travel with a link, and are flagged until they are turned off', async () => {
-    const ownTerm = BUG_TEXT.commitOldTerms.requirement
+    const ownTerm = BUG_REQUIREMENTS.commitOldTerms
     await renderScenario(FRESH_SCENARIO, 300)
     await chooseFromMenu('Cluster options', /^Break a rule/)
     await fill(screen.getByRole('searchbox'), ownTerm)

@@ -2,7 +2,7 @@ import type { Micros } from '#core/base/ids.ts'
 import type { BugId } from '#core/bugs/bugs.ts'
 import { joinPhrases } from '#core/i18n/join.ts'
 import { t } from '#core/i18n/translate.ts'
-import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
+import { BUG_REQUIREMENTS } from '#core/scenario/bugs/requirements.ts'
 import { SETTING_TABLE } from '#core/scenario/settings/table.ts'
 import type { NetworkLinkSettings, Settings } from '#core/simulation/model/settings.ts'
 import { describeDuration } from './sentence.ts'
@@ -65,7 +65,7 @@ function describeSetting(name: SettingKey, settings: Partial<Settings>): string 
   if (hasDisplayName(name))
     return t('{setting} {value}', { setting: SETTING_NAMES[name], value: formatValue(name, settings) })
   // Any other setting is a bug switch, which is described by the rule that it breaks.
-  const rule = BUG_TEXT[name].requirement
+  const rule = BUG_REQUIREMENTS[name]
   return settings[name]
     ? t(/* id: bugTurnedOn */ 'the rule “{rule}” is broken', { rule })
     : t('the rule “{rule}” is enforced', { rule })

@@ -2,11 +2,12 @@
 // in microseconds. See docs/lessons.md.
 
 import { type Micros, millis, type ServerId, serverId } from '#core/base/ids.ts'
+import { BUG_IDS } from '#core/bugs/bugs.ts'
 import type { KeyValueCommand } from '#core/raft/model/commands.ts'
 import { formatClientCommand } from '#core/raft/model/format-command.ts'
 import { parseClientCommand } from '#core/scenario/parse-command.ts'
-import { SETTING_DEFINITIONS } from '#core/scenario/settings/all-definitions.ts'
-import type { SettingDefinition } from '#core/scenario/settings/definition.ts'
+import type { SettingRow } from '#core/scenario/settings/definition.ts'
+import { SETTING_TABLE } from '#core/scenario/settings/table.ts'
 import type { StoredPosition } from '#core/simulation/history/position.ts'
 import type { MessageId } from '#core/simulation/model/script.ts'
 import type { Settings } from '#core/simulation/model/settings.ts'
@@ -91,7 +92,7 @@ const chanceSyntax: Syntax<number> = patternSyntax(
 const NUMERIC_SETTING_SYNTAXES = { time: timeSyntax, count: integerSyntax, chance: chanceSyntax }
 
 /** Returns the syntax of a setting's value. That of a numeric setting also checks its range. */
-function getSettingSyntax(definition: SettingDefinition): Syntax<unknown> {
+function getSettingSyntax(definition: SettingRow): Syntax<unknown> {
   if (definition.kind === 'choice') return choiceSyntax(definition.choices.map(({ value }) => value))
   if (definition.kind === 'switch') return booleanSyntax
   const syntax: Syntax<number> = NUMERIC_SETTING_SYNTAXES[definition.kind]
@@ -107,7 +108,8 @@ function getSettingSyntax(definition: SettingDefinition): Syntax<unknown> {
 
 /** Some of the simulation's settings, such as `{preVote: true, latencyMax: 20 ms, loss: 5%}`. */
 export const settingsSyntax: Syntax<Partial<Settings>> = objectSyntax(
-  Object.fromEntries(
-    SETTING_DEFINITIONS.map((definition) => [definition.key, getSettingSyntax(definition)]),
-  ) as FieldSyntaxes<Partial<Settings>>,
+  Object.fromEntries([
+    ...SETTING_TABLE.map((row) => [row.key, getSettingSyntax(row)]),
+    ...BUG_IDS.map((id) => [id, booleanSyntax]),
+  ]) as FieldSyntaxes<Partial<Settings>>,
 )

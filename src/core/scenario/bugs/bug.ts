@@ -10,6 +10,8 @@ import type { Demonstration } from './demonstration.ts'
  */
 export interface Bug extends BugText, Pick<BugPatch, 'section' | 'rules' | 'alsoAffects'> {
   readonly name: BugName
+  /** The correct behavior, such as "Apply only committed entries". It labels a switch that turns the rule on. */
+  readonly requirement: string
   readonly harm: BugHarm
   /** The setting that controls it. */
   readonly key: keyof Settings
@@ -25,8 +27,6 @@ export interface Bug extends BugText, Pick<BugPatch, 'section' | 'rules' | 'also
 export interface BugText {
   /** The bug as a short imperative, such as "Vote twice in a term". */
   readonly label: string
-  /** The correct behavior, such as "Apply only committed entries". It labels a switch that turns the rule on. */
-  readonly requirement: string
   /** What a server does instead, and the harm that follows or the reason why none does. */
   readonly about: string
   /** The warning that the settings show while the bug is on. Without it, they show a general one about `harm`. */

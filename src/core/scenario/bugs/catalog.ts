@@ -7,6 +7,7 @@ import type { RuleId } from '../../raft/model/rules.ts'
 import type { Settings } from '../../simulation/model/settings.ts'
 import { findUnsafeSettingKeys } from '../../simulation/model/unsafe-settings.ts'
 import type { Bug } from './bug.ts'
+import { BUG_REQUIREMENTS } from './requirements.ts'
 import { BUG_TEXT } from './text.ts'
 import { UNSAFE_SETTING_BUGS } from './unsafe-settings.ts'
 
@@ -19,6 +20,7 @@ function assembleBug(id: BugId): Bug {
   return {
     ...BUG_TEXT[id],
     name: formatBugName(id),
+    requirement: BUG_REQUIREMENTS[id],
     harm: BUG_TRAITS[id].harm,
     section,
     rules,

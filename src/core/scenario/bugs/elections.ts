@@ -42,7 +42,6 @@ const S1_IS_DEPOSED: Demonstration['script'] = [
 export const ELECTION_BUG_TEXT = {
   voteWithoutComparing: {
     label: t('Vote without comparing logs'),
-    requirement: t('Vote only for a candidate whose log is up-to-date'),
     about: t(
       'A server votes without comparing logs. A leader can then lack a committed entry and erase it from other servers.',
     ),
@@ -61,7 +60,6 @@ export const ELECTION_BUG_TEXT = {
   },
   voteTwice: {
     label: t('Vote twice in a term'),
-    requirement: t('Vote for at most one candidate per term'),
     about: t('A server votes for every candidate that asks. One term can then have two leaders.'),
     warning: t(
       'Election Safety can be violated. To see this, let two servers start an election at the same time.',
@@ -70,14 +68,12 @@ export const ELECTION_BUG_TEXT = {
   },
   forgetTerm: {
     label: t('Forget the term on restart'),
-    requirement: t('Keep currentTerm across restarts'),
     about: t('A restarted server begins at term 0 and can vote again in old terms.'),
     warning: t('Terms can go backward. To see this, restart a server whose term is above 0.'),
     demonstration: RESTART_BETWEEN_VOTES,
   },
   forgetVote: {
     label: t('Forget the vote on restart'),
-    requirement: t('Keep votedFor across restarts'),
     about: t('A restarted server can vote again in the same term. That term can then have two leaders.'),
     warning: t(
       'Election Safety can be violated. To see this, restart a voter between two candidates’ vote requests.',
@@ -86,7 +82,6 @@ export const ELECTION_BUG_TEXT = {
   },
   compareLengthOnly: {
     label: t('Compare only log lengths'),
-    requirement: t('Compare last terms before log lengths'),
     about: t(
       'The longest log wins a vote, whatever its last term. A deposed leader with many uncommitted entries can then win and erase committed ones.',
     ),
@@ -108,7 +103,6 @@ export const ELECTION_BUG_TEXT = {
   },
   countLateVotes: {
     label: t('Count late votes'),
-    requirement: t('Ignore a vote from an earlier term'),
     about: t(
       'A candidate counts a delayed vote from one of its earlier elections. That voter may support another server in the current term.',
     ),
@@ -128,7 +122,6 @@ export const ELECTION_BUG_TEXT = {
   },
   clearVoteOnStepDown: {
     label: t('Clear the vote on stepping down'),
-    requirement: t('Keep votedFor until the term changes'),
     about: t(
       'A candidate that yields to this term’s leader forgets its vote and can vote again. With PreVote, one of the leader’s own voters can do so, and the term can have two leaders.',
     ),
@@ -148,7 +141,6 @@ export const ELECTION_BUG_TEXT = {
   },
   clearVoteOnAppend: {
     label: t('Clear the vote on every AppendEntries'),
-    requirement: t('Keep votedFor when AppendEntries has the same term'),
     about: t(
       'A server treats AppendEntries from its own term like one from a higher term, and clears votedFor. The leader’s voters can then vote for a rival, and the term can have two leaders.',
     ),
@@ -163,7 +155,6 @@ export const ELECTION_BUG_TEXT = {
   },
   resetTimerOnRefusal: {
     label: t('Reset the timer on refusing a vote'),
-    requirement: t('Leave the election timer running when refusing a vote'),
     about: t(
       'Every vote request resets the election timer. A candidate that cannot win can then keep the servers that could from ever timing out.',
     ),
@@ -179,7 +170,6 @@ export const ELECTION_BUG_TEXT = {
   },
   voteInOldTerm: {
     label: t('Vote for a candidate from an older term'),
-    requirement: t('Refuse a vote request from an older term'),
     about: t(
       'A server spends this term’s vote on an election that is over, so a current candidate cannot get it. The old candidate still sees the higher term in the reply and gives up.',
     ),
@@ -198,7 +188,6 @@ export const ELECTION_BUG_TEXT = {
   },
   skipRecordingVote: {
     label: t('Grant a vote without recording it'),
-    requirement: t('Set votedFor when granting a vote'),
     about: t(
       'A server grants its vote but leaves votedFor empty. It then votes for the next candidate too, and the term can have two leaders.',
     ),
@@ -209,7 +198,6 @@ export const ELECTION_BUG_TEXT = {
   },
   skipOwnVote: {
     label: t('Do not vote for itself'),
-    requirement: t('Vote for itself when starting an election'),
     about: t(
       'A candidate neither casts nor counts its own vote. That is safe, but it needs a whole majority from the other servers, so the cluster tolerates one failure fewer.',
     ),
@@ -222,7 +210,6 @@ export const ELECTION_BUG_TEXT = {
   },
   skipRecordingOwnVote: {
     label: t('Count its own vote without recording it'),
-    requirement: t('Set votedFor to itself when starting an election'),
     about: t(
       'A candidate counts its own vote but leaves votedFor empty. Two candidates can then vote for each other, and both win.',
     ),
@@ -234,7 +221,6 @@ export const ELECTION_BUG_TEXT = {
   },
   retryInSameTerm: {
     label: t('Retry an election in the same term'),
-    requirement: t('Start a new term for every election'),
     about: t(
       'A candidate that times out asks again without incrementing its term. The votes of that term are already cast, so if every server is a candidate, the split vote never ends.',
     ),
@@ -251,7 +237,6 @@ export const ELECTION_BUG_TEXT = {
   },
   ignoreElectionTimeout: {
     label: t('Ignore the election timeout'),
-    requirement: t('Start an election when the timer expires'),
     about: t(
       'A follower whose timer expires just keeps waiting. Nobody replaces a leader that has failed, unless you force a timeout.',
     ),
@@ -267,7 +252,6 @@ export const ELECTION_BUG_TEXT = {
   },
   leadInHigherTerm: {
     label: t('Keep leading in a higher term'),
-    requirement: t('Step down on adopting a higher term'),
     about: t(
       'A leader adopts a higher term but does not step down. It then leads a term that it never won, and that another server may have won.',
     ),
@@ -281,7 +265,6 @@ export const ELECTION_BUG_TEXT = {
   },
   ignoreTermsInReplies: {
     label: t('Ignore higher terms in replies'),
-    requirement: t('Step down when a reply has a higher term'),
     about: t(
       'A deposed leader keeps leading until a request brings it the new term. That is safe, because nobody in the new term accepts its entries, but its clients wait in vain.',
     ),

@@ -51,7 +51,6 @@ const delayTransfer = (ms: number): Demonstration['script'] => [
 export const EXTENSION_BUG_TEXT = {
   readBeforeOwnEntry: {
     label: t('Read before the first commit'),
-    requirement: t('Commit an entry in the new term before serving reads'),
     about: t(
       'A new leader serves a read before it knows which entries are committed. The read can miss the latest write.',
     ),
@@ -73,7 +72,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   reuseHeartbeatRound: {
     label: t('Confirm a read with earlier heartbeats'),
-    requirement: t('Send new heartbeats to confirm each read'),
     about: t(
       'A leader answers a read at once if a majority replied within the last heartbeat interval. Another leader may have committed a write since those replies were sent.',
     ),
@@ -94,7 +92,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   startLeaseOnReply: {
     label: t('Start the lease when replies arrive'),
-    requirement: t('Count a lease from when the heartbeats were sent'),
     about: t(
       'A slow reply makes the lease last longer than the followers wait. They can elect another leader while the old one still serves reads.',
     ),
@@ -118,7 +115,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   readBeforeApplying: {
     label: t('Read before applying the readIndex'),
-    requirement: t('Apply the log up to the readIndex before serving a follower read'),
     about: t(
       'A follower answers as soon as it has a readIndex. If it has not applied that many entries, the value can be stale.',
     ),
@@ -136,7 +132,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   forgetLeaseOnRestart: {
     label: t('Forget a lease on restart'),
-    requirement: t('With leases, wait for an election timeout before voting after a restart'),
     about: t(
       'A server that has just renewed a leader’s lease restarts and votes at once. A new leader can then commit writes while the old one still serves reads.',
     ),
@@ -148,7 +143,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   leadWithoutQuorum: {
     label: t('Keep leading without a majority'),
-    requirement: t('With CheckQuorum, step down when a majority stops replying'),
     about: t(
       'A leader that can send but not receive commits nothing, while its heartbeats keep the others from electing a new leader.',
     ),
@@ -164,7 +158,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   clearVoteOnLostQuorum: {
     label: t('Clear the vote on losing the quorum'),
-    requirement: t('With CheckQuorum, keep votedFor when stepping down'),
     about: t(
       'A leader that steps down for lack of a quorum forgets that it voted for itself. It can then vote for a rival, who becomes the second leader of that term.',
     ),
@@ -181,7 +174,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   voteDespiteLeader: {
     label: t('Vote while a leader is active'),
-    requirement: t('With CheckQuorum or leases, disregard candidates while a leader is active'),
     about: t(
       'A server votes although it has just heard from a leader. A new leader can then commit writes while the old one still holds a lease.',
     ),
@@ -192,7 +184,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   keepLeaseDuringTransfer: {
     label: t('Keep the lease during a transfer'),
-    requirement: t('Give up the lease when a leadership transfer starts'),
     about: t(
       'Voters do not wait for the lease to end when the target of a transfer asks for their votes. It can take over while the old leader still serves reads.',
     ),
@@ -209,7 +200,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   obeyStaleTimeoutNow: {
     label: t('Obey a TimeoutNow from an older term'),
-    requirement: t('Ignore a TimeoutNow from an older term'),
     about: t(
       'A delayed TimeoutNow deposes a leader that never asked for a transfer. Voters do not wait for that leader’s lease to end, so its reads can be stale.',
     ),
@@ -232,7 +222,6 @@ export const EXTENSION_BUG_TEXT = {
   },
   neverAbortTransfer: {
     label: t('Never abort a transfer'),
-    requirement: t('Abort a leadership transfer after an election timeout'),
     about: t('If the target does not take over, the leader keeps waiting and rejects every command.'),
     demonstration: {
       script: [

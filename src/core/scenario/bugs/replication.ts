@@ -36,7 +36,6 @@ const RIVAL_WRITES: Demonstration['script'] = [
 export const REPLICATION_BUG_TEXT = {
   countMinority: {
     label: t('Count a minority as a majority'),
-    requirement: t('Require a majority to elect or commit'),
     about: t(
       'A quorum is one server smaller than a majority. Two disjoint groups can then each elect a leader and commit entries.',
     ),
@@ -55,7 +54,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   stopCommitAtOldTerm: {
     label: t('Stop committing at an older term’s entry'),
-    requirement: t('Look past entries from earlier terms when advancing commitIndex'),
     about: t(
       'A leader’s search for entries to commit ends at the first one from an earlier term. If its log has such an entry after commitIndex, it commits nothing, not even its own entries.',
     ),
@@ -71,7 +69,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   commitOldTerms: {
     label: t('Commit old entries by counting'),
-    requirement: t('Count replicas only for entries from the current term'),
     about: t(
       'A leader commits an entry from an earlier term once a majority has it. A later leader can still erase that entry (Figure 8).',
     ),
@@ -91,7 +88,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   truncateAlways: {
     label: t('Truncate on every AppendEntries'),
-    requirement: t('Truncate the log only on a conflict'),
     about: t(
       'A follower deletes everything after the last entry in each message. A delayed message can then erase newer entries.',
     ),
@@ -110,7 +106,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   skipConsistencyCheck: {
     label: t('Skip the consistency check'),
-    requirement: t('Check prevLogIndex and prevLogTerm before appending'),
     about: t(
       'A follower appends entries without checking the preceding entry. Two logs can then share an entry but differ before it.',
     ),
@@ -129,7 +124,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   applyUncommitted: {
     label: t('Apply before commit'),
-    requirement: t('Apply only committed entries'),
     about: t(
       'Servers apply entries before they are committed. A later leader can still replace those entries.',
     ),
@@ -143,7 +137,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   commitPastLastNewEntry: {
     label: t('Commit past the last new entry'),
-    requirement: t('Commit only entries that are known to match the leader’s'),
     about: t(
       'A follower takes leaderCommit without limiting it to the entries that the request matched, even if it rejects the request. It can then apply entries that the leader does not have.',
     ),
@@ -162,7 +155,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   lowerCommitIndex: {
     label: t('Let commitIndex decrease'),
-    requirement: t('Update commitIndex only if leaderCommit is higher'),
     about: t(
       'A follower sets commitIndex from every request that it accepts. A new leader may not know yet how much is committed, so the follower’s commitIndex can decrease. Nothing that it has applied is undone.',
     ),
@@ -178,7 +170,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   acceptStaleReplies: {
     label: t('Accept replies from an earlier term'),
-    requirement: t('Ignore replies to requests from an earlier term'),
     about: t(
       'A reelected leader acts on an acknowledgment from its earlier term. Its log may have changed since then, so it can commit an entry that only a minority has.',
     ),
@@ -199,7 +190,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   acceptStaleLeader: {
     label: t('Accept entries from a deposed leader'),
-    requirement: t('Reject AppendEntries from an earlier term'),
     about: t(
       'A follower accepts AppendEntries from an earlier term. A deposed leader can then overwrite entries that its successor has committed.',
     ),
@@ -210,7 +200,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   appendDuplicates: {
     label: t('Append entries twice'),
-    requirement: t('Append only entries that are not in the log yet'),
     about: t(
       'A follower appends the entries of a repeated request again. The copies take indexes at which the leader puts other commands.',
     ),
@@ -227,7 +216,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   matchOwnLastIndex: {
     label: t('Set matchIndex to the last index'),
-    requirement: t('Set matchIndex from the request that was acknowledged'),
     about: t(
       'On success, a leader sets matchIndex to its own last index. Its log may have grown since it sent the request, so it can commit an entry that only a minority has.',
     ),
@@ -244,7 +232,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   lowerMatchIndex: {
     label: t('Let matchIndex decrease'),
-    requirement: t('Update matchIndex only if the acknowledged index is higher'),
     about: t(
       'A delayed or reordered acknowledgment lowers matchIndex and nextIndex. The leader resends entries that the follower has, and commits can take longer. Nothing is lost, because commitIndex does not decrease.',
     ),
@@ -259,7 +246,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   replyBeforeCommit: {
     label: t('Reply before commit'),
-    requirement: t('Reply to a client only after applying its command'),
     about: t(
       'A leader reports success as soon as it has appended a write. A later leader can still replace that entry, so an acknowledged write can be lost.',
     ),
@@ -275,7 +261,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   assumeLogsMatch: {
     label: t('Assume that all logs match'),
-    requirement: t('Start every matchIndex at 0'),
     about: t(
       'A new leader starts matchIndex at its own last index. It never backtracks below matchIndex, so a follower that is behind does not get the entries that it lacks.',
     ),
@@ -283,7 +268,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   neverBackUp: {
     label: t('Never lower nextIndex'),
-    requirement: t('Lower nextIndex after a rejection'),
     about: t(
       'A leader keeps nextIndex after a failed consistency check. A follower that is behind rejects the same request again and again.',
     ),
@@ -291,7 +275,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   backUpOnStaleRejection: {
     label: t('Lower nextIndex on every rejection'),
-    requirement: t('Ignore the rejection of an outdated request'),
     about: t(
       'A leader lowers nextIndex again when a duplicate or delayed rejection arrives, so it may resend entries that the follower has. That only wastes work here, because nextIndex stays above matchIndex. Without that limit, it could fall to 0.',
     ),
@@ -308,7 +291,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   skipHeartbeats: {
     label: t('Skip periodic heartbeats'),
-    requirement: t('Send heartbeats while idle'),
     about: t(
       'A leader announces its election, but sends no heartbeats while it is idle. Its followers time out and start needless elections.',
     ),
@@ -319,7 +301,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   neverRetry: {
     label: t('Never resend a request'),
-    requirement: t('Resend requests that go unanswered'),
     about: t(
       'A server does not resend an unanswered request. After a lost vote request, a candidate may have to wait for another election. With pipelining, a follower that misses entries can stay behind for the rest of the term.',
     ),
@@ -333,7 +314,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   waitForHeartbeat: {
     label: t('Hold new entries until a heartbeat'),
-    requirement: t('Send new entries immediately'),
     about: t(
       'A leader does not send a new entry right away. It goes out with the next heartbeat at the latest, so commands only take longer.',
     ),
@@ -347,7 +327,6 @@ export const REPLICATION_BUG_TEXT = {
   },
   neverRedirect: {
     label: t('Never redirect clients'),
-    requirement: t('Redirect clients to the leader'),
     about: t(
       'A server that is not the leader ignores client requests. The client times out and tries another server, so commands only take longer.',
     ),

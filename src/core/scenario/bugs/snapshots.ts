@@ -32,7 +32,6 @@ const S3_IS_NEEDED: Demonstration = {
 export const SNAPSHOT_BUG_TEXT = {
   ignoreSnapshotBoundary: {
     label: t('Ignore the last entry in a snapshot'),
-    requirement: t('Remember the last entry in a snapshot'),
     about: t(
       'The last entry in a snapshot is ignored when logs are compared. A server with only a snapshot can vote for a candidate that is behind.',
     ),
@@ -52,7 +51,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   acceptStaleSnapshot: {
     label: t('Accept a stale snapshot'),
-    requirement: t('Ignore a stale snapshot'),
     about: t(
       'A delayed snapshot rolls a follower back. The follower loses entries that it has already acknowledged.',
     ),
@@ -67,7 +65,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   snapshotWithoutSessions: {
     label: t('Leave sessions out of a snapshot'),
-    requirement: t('Save client sessions in a snapshot'),
     about: t(
       'A snapshot holds the keys but not the client sessions. A server that loads it then skips commands that the others apply.',
     ),
@@ -87,7 +84,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   neverSendSnapshot: {
     label: t('Never send a snapshot'),
-    requirement: t('Send the snapshot to a follower that needs compacted entries'),
     about: t(
       'A follower that needs compacted entries gets only heartbeats and stays behind. If the majority depends on it, nothing can be committed.',
     ),
@@ -95,7 +91,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   keepNextIndexAfterSnapshot: {
     label: t('Keep nextIndex after a snapshot'),
-    requirement: t('Advance nextIndex once a follower has the snapshot'),
     about: t(
       'The leader sends the same snapshot again instead of the entries after it. If the majority depends on that follower, commits stall.',
     ),
@@ -103,7 +98,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   installPartialSnapshot: {
     label: t('Install a partial snapshot'),
-    requirement: t('Wait for the last chunk of a snapshot'),
     about: t(
       'A follower installs a snapshot after its first chunk. Its state machine then lacks the keys in the other chunks.',
     ),
@@ -119,7 +113,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   discardLogOnSnapshot: {
     label: t('Always discard the log for a snapshot'),
-    requirement: t('Keep the entries that follow a matching snapshot'),
     about: t(
       'A follower discards its whole log, even if it matches the snapshot. The leader can then count entries that the follower no longer has.',
     ),
@@ -143,7 +136,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   keepLogOnSnapshot: {
     label: t('Keep a log that conflicts with a snapshot'),
-    requirement: t('Discard a log that conflicts with a snapshot'),
     about: t(
       'A follower keeps the entries after a snapshot, although they belong to a different history. Its log can then end in an older term than its snapshot.',
     ),
@@ -167,7 +159,6 @@ export const SNAPSHOT_BUG_TEXT = {
   },
   keepStateOnSnapshot: {
     label: t('Do not load a snapshot’s state'),
-    requirement: t('Reset the state machine from an installed snapshot'),
     about: t(
       'A follower saves the snapshot and advances lastApplied, but keeps its old keys and values. It misses the writes that the snapshot covers.',
     ),
