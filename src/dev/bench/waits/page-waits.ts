@@ -283,8 +283,11 @@ async function chooseBackup(user: User, lessonCount: number): ReturnType<Prepare
   const images = Object.fromEntries(
     (await drawImages(user.page, lessonCount)).map((url) => [createImageId(url), url]),
   )
-  const text = formatLongLesson(20)
-  const lessons = Object.keys(images).map((id) => ({ id, savedAt: 1, text, version: {}, undo: [], redo: [] }))
+  const lessons = Object.entries(images).map(([id, url]) => {
+    // A saved lesson only refers to its image, and a backup leaves out the images that no lesson refers to.
+    const text = formatLongLesson(20, [url]).replace(`[${id}]: ${url}`, '')
+    return { id, savedAt: 1, text, version: {}, undo: [], redo: [] }
+  })
   const buffer = Buffer.from(serializeBackup({ lessons, scenarios: [], images, entries: {} }))
   const choose = await user.browse('Restore…', { name: 'work.backup.json', buffer })
   return () => choose().then(() => user.read(/The backup is added/))
