@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { RULE_TEXT } from '#content/algorithm/rule-text.ts'
 import { millis } from '#core/base/ids.ts'
-import { BUG_TEXT } from '#core/scenario/bugs/text.ts'
+import { BUG_REQUIREMENTS } from '#core/scenario/bugs/requirements.ts'
 import { sourcePattern } from '#dev/testing/source-text.ts'
 import { MAX_PAST_EVENT_ROWS_WHEN_BUSY } from '#ui/debugger/events/rows.ts'
 import {
@@ -58,7 +58,7 @@ test('a rule is broken and restored from its row, which stays in place', async (
   await expect(decidingRule(page)).toBeInViewport({ ratio: 1 })
   await expect(row.getByRole('radio')).toHaveCount(0)
   await row.getByRole('button', { name: 'Break this rule' }).click()
-  const bug = row.getByRole('radiogroup', { name: BUG_TEXT.skipConsistencyCheck.requirement })
+  const bug = row.getByRole('radiogroup', { name: BUG_REQUIREMENTS.skipConsistencyCheck })
   await bug.getByRole('radio', { name: 'Broken' }).check()
   await expect(chip).toBeVisible()
   await expect(row).toContainText('Broken by your settings')
